@@ -1,5 +1,6 @@
 package io.culver.lmtp;
 
+import static io.culver.testkit.Eventually.eventually;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -84,14 +85,11 @@ class SentMailTest {
                 "discard;                                  | FindRecipient Append NoteUndelivered",
                 "require \"vacation\"; vacation \"Away\"; | FindRecipient Append Append"
             })
-    void aDeliveryThatSendsNothingAsksForNoPermit(String script, String calls)
-            throws IOException, InterruptedException {
+    void aDeliveryThatSendsNothingAsksForNoPermit(String script, String calls) throws IOException {
         try (DeliveryHost host = host("sender", script)) {
             host.deliver("eve@example.com", ADA, "To: " + ADA + "\n\n");
-            if (script.contains("vacation")) {
-                host.relay.await(1);
-                assertTrue(host.calls.contains("PermitSending"));
-            }
+            assertEquals(script.contains("vacation"), host.calls.contains("PermitSending"));
+            eventually(() -> host.relay.sent.isEmpty() != script.contains("vacation"));
             host.calls.clear();
 
             host.deliver("eve@example.com", ADA, "To: " + ADA + "\n\n");

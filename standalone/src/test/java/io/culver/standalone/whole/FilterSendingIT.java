@@ -114,7 +114,8 @@ class FilterSendingIT {
                                             .getBytes(StandardCharsets.US_ASCII))
                             .startsWith("250"));
         }
-        eventually(() -> postfix.isIdle() && postfix.isIdle());
+        eventually(postfix::isIdle);
+        eventually(postfix::isIdle); // a forward may have entered a queue that was read already
     }
 
     private static void sendToDetails(Postfix postfix, int from, int to) throws IOException {

@@ -55,11 +55,9 @@ class PausedAccountsIT {
         int port = CulverProcess.freePort();
         try (InMemoryDirectoryServer ldap = directory()) {
             String keys =
-                    "culver: {ldap: {servers: 'ldap://127.0.0.1:%s', start-tls: false, base: '%s', add-accounts: true}}";
-            Path config =
-                    Files.writeString(
-                            folder.resolve("culver.yml"),
-                            keys.formatted(ldap.getListenPort(), BASE));
+                    "culver: {ldap: {servers: 'ldap://127.0.0.1:%s', start-tls: false, base: '%s', add-accounts: true}}"
+                            .formatted(ldap.getListenPort(), BASE);
+            Path config = Files.writeString(folder.resolve("culver.yml"), keys);
             String[] serve = {
                 "serve",
                 "--config=" + config,

@@ -24,7 +24,6 @@ import java.util.Optional;
 /** Fails with {@code NO_SUCH_ACCOUNT}, or with {@code CANNOT} if the account is not paused. */
 @Description(
         name = "account confirm",
-        audit = "confirm-account",
         right = Right.CONTENT,
         text = {
             "Lets the paused forwards, replies and shares of an account work again.",
