@@ -6,14 +6,18 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.accounts.source.Leavers;
 import io.culver.standalone.Commands;
+import io.culver.standalone.config.Settings;
+import io.culver.standalone.server.CulverServer;
 import io.culver.testkit.cassandra.CassandraNode;
 import io.culver.testkit.imap.ImapClient;
 import io.culver.testkit.proof.Proof;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -37,14 +41,11 @@ class StandingIT {
     @Test
     void bothNodesFollowTheDirectoryAndTheAdministrator() throws Exception {
         try (var ldap = new OpenLdap(folder.resolve("ldap"));
-                var cluster = new Cluster(folder, CassandraNode.shared(), "standing")) {
-            cluster.configure(
-                    "ldap: {servers: '%s', start-tls: false, base: '%s', groups-attribute: memberOf}"
-                            .formatted(ldap.address(), OpenLdap.BASE));
-            for (int i = 0; i < nodes.size(); i++) {
-                cluster.startMailbox(nodes.get(i));
-                cluster.startFrontend(nodes.get(i), fronts.get(i));
-            }
+                var _ = start("mailbox", 0, ldap);
+                var _ = start("mailbox", 1, ldap);
+                var _ = start("frontend-imap", 0, ldap);
+                var _ = start("frontend-imap", 1, ldap)) {
+            run("account add alice --password=secret-of-alice");
             for (String user : List.of("bob", "grace", "early")) {
                 ldap.addUser(user, SECRET);
                 run("account add " + user + " --none");
@@ -59,6 +60,34 @@ class StandingIT {
             assertThatDisablingPausesShares();
             assertThatAccessOutlastsAnOutageButNoRemoval(ldap);
         }
+    }
+
+    private CulverServer start(String role, int number, OpenLdap ldap) throws IOException {
+        InetSocketAddress cassandra = CassandraNode.shared().contactPoint();
+        return CulverServer.start(
+                Settings.of(
+                        Map.ofEntries(
+                                Map.entry("culver.role", role),
+                                Map.entry("culver.warm-up", false),
+                                Map.entry("culver.store", "cassandra"),
+                                Map.entry(
+                                        "culver.cassandra.contact-points",
+                                        cassandra.getHostString() + ":" + cassandra.getPort()),
+                                Map.entry("culver.cassandra.keyspace", "standing"),
+                                Map.entry("culver.data", folder.resolve(role + number).toString()),
+                                Map.entry("culver.imap.port", fronts.get(number)),
+                                Map.entry("culver.imap.insecure-plaintext-login", true),
+                                Map.entry("culver.mailbox.port", nodes.get(number)),
+                                Map.entry("culver.mailbox.join-time", "0s"),
+                                Map.entry(
+                                        "culver.mailbox.target", "127.0.0.1:" + nodes.get(number)),
+                                Map.entry(
+                                        "culver.search.target",
+                                        "127.0.0.1:" + CulverProcess.freePort()),
+                                Map.entry("culver.ldap.servers", ldap.address()),
+                                Map.entry("culver.ldap.start-tls", false),
+                                Map.entry("culver.ldap.base", OpenLdap.BASE),
+                                Map.entry("culver.ldap.groups-attribute", "memberOf"))));
     }
 
     private void assertThatANewcomerIsRefused(OpenLdap ldap) throws Exception {
@@ -125,7 +154,7 @@ class StandingIT {
 
     @CanIgnoreReturnValue
     private String run(String command) {
-        Path data = Cluster.data(folder, "mailbox", nodes.getFirst(), 0);
+        Path data = folder.resolve("mailbox0");
         return Commands.output(0, (command + " --data=" + data).split(" ", -1));
     }
 }
