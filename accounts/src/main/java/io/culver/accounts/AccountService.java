@@ -165,7 +165,7 @@ public final class AccountService implements AutoCloseable {
 
     private void connect(MailLifecycle mail) {
         accounts.onCreation(recipients.leavers()::link);
-        recipients.leavers().onChange(mail::standingChanged);
+        recipients.leavers().onChange(mail::followLeaving);
         accounts.onAccessChange(this::accessChanged);
         accounts.names().guard(caches.addresses()::requireFree);
         accounts.names().onLoss((before, _) -> revoked.endCached(before.account()));

@@ -73,7 +73,7 @@ public final class Accounts {
         this.passwords = passwords;
         this.random = random;
         intents.finishBy(Intent.Kind.RENAME, it -> finishRename(it.intent()));
-        intents.finishBy(Intent.Kind.SHARING, it -> copyName(it.intent()));
+        intents.finishBy(Intent.Kind.SHARING, it -> finishSharing(it.intent()));
         intents.finishBy(Intent.Kind.MEMBERSHIP, it -> finishMembership(it.intent()));
     }
 
@@ -377,17 +377,31 @@ public final class Accounts {
      * with {@code NO_SUCH_ACCOUNT}.
      */
     public void setDisabled(LoginName login, boolean isDisabled) {
-        boolean isChange = names.entry(login).isDisabled() != isDisabled;
-        AccountId account = names.change(login, entry -> entry.withDisabled(isDisabled));
-        try {
-            if (isDisabled) {
-                announce(account, AccessChange.DISABLED);
-            }
-        } finally {
-            if (isChange) {
-                mail.standingChanged(account);
-            }
+        DirectoryEntry found = names.entry(login);
+        Runnable change =
+                () -> {
+                    AccountId account =
+                            names.change(login, entry -> entry.withDisabled(isDisabled));
+                    if (isDisabled) {
+                        announce(account, AccessChange.DISABLED);
+                    }
+                    mail.followDisabling(account, isDisabled);
+                };
+        // Locking an intruder out must not wait for another operation.
+        if (mail.followsStanding(found.account()) && intents.find(found.account()).isEmpty()) {
+            intents.run(
+                    Intent.Kind.SHARING,
+                    found.account(),
+                    List.of(found.login()),
+                    _ -> change.run());
+        } else {
+            change.run();
         }
+    }
+
+    private void finishSharing(Intent intent) {
+        copyName(intent);
+        names.find(intent).ifPresent(it -> mail.followDisabling(it.account(), it.isDisabled()));
     }
 
     /** The account with this login name or alias. Fails with {@code NO_SUCH_ACCOUNT}. */

@@ -79,11 +79,19 @@ public interface MailLifecycle {
         }
     }
 
+    /** Whether the account may have shares or confirmations, which depend on its standing. */
+    default boolean followsStanding(AccountId account) {
+        return false;
+    }
+
     /**
-     * Ends what administrators have confirmed for an account whose user has gone or returned. Does
-     * not fail, as no state of the mail may keep an account from being disabled.
+     * Ends what administrators had confirmed before the account was disabled or enabled, and lets
+     * all nodes notice that change. Can be repeated.
      */
-    default void standingChanged(AccountId account) {}
+    default void followDisabling(AccountId account, boolean isDisabled) {}
+
+    /** The same after the user of an enabled account has left LDAP or returned. */
+    default void followLeaving(AccountId account) {}
 
     /** Whether the account has been, or is being, moved to another installation. */
     default boolean isMoved(AccountId account) {

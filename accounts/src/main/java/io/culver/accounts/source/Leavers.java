@@ -82,7 +82,9 @@ public final class Leavers {
         this.clock = Clocks.monotonic(clock);
     }
 
-    /** The listener gets each account whose user this node finds to have left or returned. */
+    /**
+     * The listener gets each enabled account whose user this node finds to have left or returned.
+     */
     public void onChange(Consumer<AccountId> other) {
         listener = other;
     }
@@ -220,7 +222,9 @@ public final class Leavers {
                                     .log(
                                             "User is not in the LDAP directory, and is refused; delete the account before its name is given to another person");
                         }
-                        listener.accept(user.account());
+                        if (!user.isDisabled()) {
+                            listener.accept(user.account());
+                        }
                     }
                 });
     }

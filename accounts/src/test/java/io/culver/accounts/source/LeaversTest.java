@@ -99,6 +99,21 @@ class LeaversTest implements IdentitySources.Passwords {
     }
 
     @Test
+    void leavingDoesNotChangeTheStandingOfADisabledAccount() {
+        List<AccountId> changed = new ArrayList<>();
+        leavers.onChange(changed::add);
+        assertTrue(hasLeftAfter(Optional.of(true)));
+        assertFalse(hasLeftAfter(Optional.of(false)));
+        assertEquals(
+                AccountDirectory.Outcome.DONE,
+                store.directory().replace(ada, ada.withDisabled(true)));
+        answer = Optional.of(true);
+        clock.advance(Leavers.KEPT);
+        assertTrue(leavers.include(ada.withDisabled(true)));
+        assertEquals(List.of(ada.account(), ada.account()), changed);
+    }
+
+    @Test
     void nobodyLeavesByAFormerName() {
         DirectoryEntry renamed = ada.with(new LoginName("countess"), Set.of());
         assertEquals(AccountDirectory.Outcome.DONE, store.directory().replace(ada, renamed));

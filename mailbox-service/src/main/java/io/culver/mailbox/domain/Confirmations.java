@@ -21,36 +21,48 @@ import java.util.stream.Stream;
  *
  * @param since the account's last entry at that change, by which nodes notice a further one
  * @param firstMailbox the id of the first mailbox that was created afterwards
+ * @param isDisabled whether the account has been disabled since
  */
-public record Confirmations(long since, long firstMailbox, Set<Confirmable> all) {
+public record Confirmations(
+        long since, long firstMailbox, boolean isDisabled, Set<Confirmable> all) {
     public static final AnnotationName NAME =
             new AnnotationName("/private/vendor/culver/confirmed");
 
+    private static final int HEADER = 3;
+
     /** They fill one annotation. */
-    public static final int MAX = MailboxLimits.ANNOTATION_OCTETS / Long.BYTES - 2;
+    public static final int MAX = MailboxLimits.ANNOTATION_OCTETS / Long.BYTES - HEADER;
 
     public Confirmations {
         all = Set.copyOf(all);
     }
 
     /** The first ones after a change of the standing. */
-    public static Confirmations none(AccountState state) {
-        return new Confirmations(state.seq().value(), state.counters().nextMailbox(), Set.of());
+    public static Confirmations none(AccountState state, boolean isDisabled) {
+        return new Confirmations(
+                state.seq().value(), state.counters().nextMailbox(), isDisabled, Set.of());
     }
 
     public static Confirmations of(AccountState state) {
         Optional<ByteBuffer> stored = stored(state);
         if (stored.isEmpty()) {
-            return none(state);
+            return none(state, false);
         }
         ByteBuffer numbers = stored.get();
         long since = numbers.getLong();
         long firstMailbox = numbers.getLong();
+        boolean isDisabled = numbers.getLong() != 0;
         Set<Confirmable> all = new HashSet<>();
         while (numbers.remaining() >= Long.BYTES) {
             all.add(new Confirmable(numbers.getLong()));
         }
-        return new Confirmations(since, firstMailbox, all);
+        return new Confirmations(since, firstMailbox, isDisabled, all);
+    }
+
+    /** Those that are stored, unless they are from before the account was disabled or enabled. */
+    public static Confirmations of(AccountState state, boolean isDisabled) {
+        Confirmations stored = of(state);
+        return stored.isDisabled == isDisabled ? stored : none(state, isDisabled);
     }
 
     /** A number that changes with the standing of an account that they {@link #concern}. */
@@ -65,7 +77,7 @@ public record Confirmations(long since, long firstMailbox, Set<Confirmable> all)
 
     private static Optional<ByteBuffer> stored(AccountState state) {
         return Optional.ofNullable(state.annotations().values().get(NAME))
-                .filter(it -> it.size() >= 2 * Long.BYTES)
+                .filter(it -> it.size() >= HEADER * Long.BYTES)
                 .map(it -> ByteBuffer.wrap(it.toArray()));
     }
 
@@ -79,7 +91,7 @@ public record Confirmations(long since, long firstMailbox, Set<Confirmable> all)
                     "At most %s shares and scripts of an account can be confirmed; use 'account shared' instead"
                             .formatted(MAX));
         }
-        return new Confirmations(since, firstMailbox, sum);
+        return new Confirmations(since, firstMailbox, isDisabled, sum);
     }
 
     /** A new mailbox has inherited its entries, and with them their confirmation. */
@@ -98,8 +110,8 @@ public record Confirmations(long since, long firstMailbox, Set<Confirmable> all)
 
     /** The request that stores them. */
     public Request request() {
-        ByteBuffer numbers = ByteBuffer.allocate((2 + all.size()) * Long.BYTES);
-        numbers.putLong(since).putLong(firstMailbox);
+        ByteBuffer numbers = ByteBuffer.allocate((HEADER + all.size()) * Long.BYTES);
+        numbers.putLong(since).putLong(firstMailbox).putLong(isDisabled ? 1 : 0);
         all.stream().mapToLong(Confirmable::digest).sorted().forEach(numbers::putLong);
         return new Request.SetMetadata(
                 Optional.empty(), Map.of(NAME, Optional.of(Octets.wrap(numbers.array()))));

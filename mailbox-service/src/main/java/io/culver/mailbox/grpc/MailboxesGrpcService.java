@@ -15,7 +15,7 @@ import io.culver.mailbox.owner.AccountOwners;
 import io.culver.mailbox.owner.CallOrigin;
 import io.culver.mailbox.sharing.AclIdentifiers;
 import io.culver.mailbox.sharing.SharedListing;
-import io.culver.mailbox.standing.Pauses;
+import io.culver.mailbox.standing.AccountPause;
 import io.culver.model.AccessControlList;
 import io.culver.model.AccountId;
 import io.culver.model.AccountUse;
@@ -348,7 +348,8 @@ public final class MailboxesGrpcService extends MailboxesGrpc.MailboxesImplBase 
         try {
             if (actor instanceof Actor.Guest guest && guest.confirmed().isPresent()) {
                 // An administrator has confirmed their right to share.
-                account.executeTogether("confirm", commit -> Pauses.confirm(commit, asked));
+                AccountPause pause = identifiers.guests().pauses().apply(owner, state);
+                account.executeTogether("confirm", commit -> pause.confirm(commit, asked));
             }
             AccountState after = account.cached();
             identifiers

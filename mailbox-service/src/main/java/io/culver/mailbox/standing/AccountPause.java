@@ -5,11 +5,15 @@ import io.culver.mailbox.domain.AccountState;
 import io.culver.mailbox.domain.Confirmable;
 import io.culver.mailbox.domain.Confirmations;
 import io.culver.mailbox.domain.MailboxState;
+import io.culver.mailbox.domain.OpenCommit;
+import io.culver.mailbox.domain.Request;
 import io.culver.model.AclEntry;
+import io.culver.model.AclIdentifier;
 import io.culver.model.Actor;
 import io.culver.model.ConfirmedShares;
 import io.culver.model.MailboxId;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,9 +36,31 @@ public record AccountPause(Standing standing, AccountState state) {
         return standing.hasEnded() && !state.isSharedAccount();
     }
 
+    private Confirmations confirmations(AccountState in) {
+        return Confirmations.of(in, standing == Standing.DISABLED);
+    }
+
+    /** Adds a confirmation to a commit, if the pause is on. Fails with {@code LIMIT}. */
+    public void confirm(OpenCommit commit, Collection<Confirmable> things) {
+        Confirmations before = confirmations(commit.state());
+        if (isOn() && !before.all().containsAll(things)) {
+            commit.add(before.plus(things).request());
+        }
+    }
+
+    /** The same for the rights that a request has just given, as they are in the commit. */
+    public void confirm(OpenCommit commit, Request.SetAcl given) {
+        MailboxState mailbox = commit.state().requireMailbox(given.mailbox());
+        AclIdentifier whom = mailbox.acl().identifierFor(given.identifier(), false);
+        var entry = new AclEntry(whom, false, mailbox.acl().rightsIn(whom, false));
+        if (!given.isNegative() && !entry.rights().isEmpty()) {
+            confirm(commit, List.of(Confirmable.of(mailbox.id(), entry)));
+        }
+    }
+
     /** Whether this must have no effect. */
     public boolean holds(Confirmable thing) {
-        return isOn() && !Confirmations.of(state).all().contains(thing);
+        return isOn() && !confirmations(state).all().contains(thing);
     }
 
     /** The guest with only those rights that are not paused. */
@@ -42,7 +68,7 @@ public record AccountPause(Standing standing, AccountState state) {
         if (!isOn()) {
             return guest;
         }
-        Confirmations confirmed = Confirmations.of(state);
+        Confirmations confirmed = confirmations(state);
         Map<MailboxId, Set<AclEntry>> entries = new HashMap<>();
         for (MailboxState mailbox : state.mailboxes()) {
             Set<AclEntry> own =
@@ -64,7 +90,7 @@ public record AccountPause(Standing standing, AccountState state) {
         if (!isOn()) {
             return List.of();
         }
-        Confirmations confirmed = Confirmations.of(state);
+        Confirmations confirmed = confirmations(state);
         List<PausedShare> paused = new ArrayList<>();
         for (MailboxState mailbox : state.mailboxes()) {
             for (AclEntry entry : mailbox.acl().entries()) {

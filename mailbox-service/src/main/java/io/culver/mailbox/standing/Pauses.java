@@ -11,12 +11,8 @@ import io.culver.accounts.store.SharingRecords;
 import io.culver.mailbox.domain.AccountState;
 import io.culver.mailbox.domain.Confirmable;
 import io.culver.mailbox.domain.Confirmations;
-import io.culver.mailbox.domain.OpenCommit;
-import io.culver.mailbox.domain.Request;
 import io.culver.mailbox.owner.AccountOwners;
 import io.culver.model.AccountId;
-import io.culver.model.AclEntry;
-import io.culver.model.AclIdentifier;
 import io.culver.model.HeapShare;
 import io.culver.model.LoginName;
 import io.culver.model.login.PastNames;
@@ -25,7 +21,6 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -141,31 +136,12 @@ public final class Pauses {
      */
     @CanIgnoreReturnValue
     public boolean confirm(DirectoryEntry user, Collection<Confirmable> things) {
-        if (!afresh(user).isOn()) {
+        AccountPause pause = afresh(user);
+        if (!pause.isOn()) {
             return false;
         }
-        owners.owner(user.account()).executeTogether("confirm", commit -> confirm(commit, things));
+        owners.owner(user.account())
+                .executeTogether("confirm", commit -> pause.confirm(commit, things));
         return true;
-    }
-
-    /** Confirms the rights that a request has just given, as they are in the commit. */
-    public static void confirm(OpenCommit commit, Request.SetAcl given) {
-        commit.state()
-                .mailbox(given.mailbox())
-                .ifPresent(mailbox -> {
-                    AclIdentifier whom = mailbox.acl().identifierFor(given.identifier(), false);
-                    var entry = new AclEntry(whom, false, mailbox.acl().rightsIn(whom, false));
-                    if (!given.isNegative() && !entry.rights().isEmpty()) {
-                        confirm(commit, List.of(Confirmable.of(mailbox.id(), entry)));
-                    }
-                });
-    }
-
-    /** Adds the confirmation to a commit, for an account whose pause is on. */
-    public static void confirm(OpenCommit commit, Collection<Confirmable> things) {
-        Confirmations before = Confirmations.of(commit.state());
-        if (!before.all().containsAll(things)) {
-            commit.add(before.plus(things).request());
-        }
     }
 }

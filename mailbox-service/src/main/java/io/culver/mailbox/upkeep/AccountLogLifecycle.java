@@ -1,7 +1,9 @@
 package io.culver.mailbox.upkeep;
 
 import io.culver.accounts.directory.MailLifecycle;
+import io.culver.mailbox.domain.AccountState;
 import io.culver.mailbox.domain.Confirmations;
+import io.culver.mailbox.domain.OpenCommit;
 import io.culver.mailbox.domain.Request;
 import io.culver.mailbox.owner.AccountOwner;
 import io.culver.mailbox.owner.AccountOwners;
@@ -24,7 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
-import org.slf4j.LoggerFactory;
+import java.util.function.Predicate;
 
 /** Creates, closes and removes the logs of accounts that are added and deleted. */
 public final class AccountLogLifecycle implements MailLifecycle {
@@ -113,7 +115,7 @@ public final class AccountLogLifecycle implements MailLifecycle {
         try {
             return AclIdentifiers.shares(owners.owner(account).current());
         } catch (MailException failure) {
-            if (failure.isTemporary() && !owners.statuses().isFollowing(account)) {
+            if (isPassing(account, failure)) {
                 throw failure;
             }
             return Shares.NONE;
@@ -146,25 +148,49 @@ public final class AccountLogLifecycle implements MailLifecycle {
     }
 
     @Override
-    public void standingChanged(AccountId account) {
+    public boolean followsStanding(AccountId account) {
         try {
-            AccountOwner owner = owners.owner(account);
-            if (Confirmations.concern(owner.currentOutline())) {
-                owner.executeTogether(
-                        "standing", it -> it.add(Confirmations.none(it.state()).request()));
-            }
+            return Confirmations.concern(owners.owner(account).currentOutline());
         } catch (MailException failure) {
-            log(account, failure);
+            return isPassing(account, failure);
         }
     }
 
-    private static void log(AccountId account, MailException failure) {
-        LoggerFactory.getLogger(AccountLogLifecycle.class)
-                .atInfo()
-                .addKeyValue("account", account)
-                .addKeyValue("reason", failure.getMessage())
-                .log(
-                        "The account's log has not taken its new standing; its shares follow within ten minutes");
+    @Override
+    public void followDisabling(AccountId account, boolean isDisabled) {
+        endConfirmations(account, isDisabled, it -> it.isDisabled() != isDisabled);
+    }
+
+    @Override
+    public void followLeaving(AccountId account) {
+        endConfirmations(account, false, _ -> true);
+    }
+
+    private void endConfirmations(
+            AccountId account, boolean isDisabled, Predicate<Confirmations> areOutdated) {
+        Predicate<AccountState> isDue =
+                it -> Confirmations.concern(it) && areOutdated.test(Confirmations.of(it));
+        Consumer<OpenCommit> ending =
+                commit -> {
+                    if (isDue.test(commit.state())) {
+                        commit.add(Confirmations.none(commit.state(), isDisabled).request());
+                    }
+                };
+        try {
+            AccountOwner owner = owners.owner(account);
+            if (isDue.test(owner.currentOutline())) {
+                owner.executeTogether("standing", ending);
+            }
+        } catch (MailException failure) {
+            if (isPassing(account, failure)) {
+                throw failure;
+            }
+        }
+    }
+
+    /** Otherwise the account is closed, damaged or follows another server, and has no guests. */
+    private boolean isPassing(AccountId account, MailException failure) {
+        return failure.isTemporary() && !owners.statuses().isFollowing(account);
     }
 
     @Override

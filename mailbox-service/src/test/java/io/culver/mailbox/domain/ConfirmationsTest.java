@@ -14,7 +14,7 @@ class ConfirmationsTest {
     @Test
     void theMostFillOneAnnotation() {
         Confirmations most =
-                Confirmations.none(AccountState.EMPTY)
+                Confirmations.none(AccountState.EMPTY, true)
                         .plus(
                                 LongStream.range(0, Confirmations.MAX)
                                         .mapToObj(Confirmable::new)

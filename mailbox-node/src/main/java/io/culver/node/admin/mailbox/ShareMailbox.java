@@ -6,7 +6,7 @@ import io.culver.mailbox.domain.Permissions;
 import io.culver.mailbox.domain.Request;
 import io.culver.mailbox.owner.AccountOwner;
 import io.culver.mailbox.sharing.AclIdentifiers;
-import io.culver.mailbox.standing.Pauses;
+import io.culver.mailbox.standing.AccountPause;
 import io.culver.model.AccountId;
 import io.culver.model.AclIdentifier;
 import io.culver.model.Actor;
@@ -97,27 +97,35 @@ public record ShareMailbox(
                         with.isNegative(),
                         new RightsChange.Replace(rights.rights()));
         AccountOwner owner = on.topic().owners().owner(mailboxes.account());
-        boolean confirms =
-                !on.caller().owns(mailboxes.account())
-                        && on.topic().pauses().afresh(on.accounts().names().entry(account)).isOn();
+        Optional<AccountPause> pause = pauseForAdministrator(on, mailboxes.account());
         identifiers.change(
                 request,
                 owner,
                 account,
                 state,
-                confirms ? _ -> giveConfirmed(owner, request) : mailboxes::change);
+                pause.isPresent()
+                        ? _ -> giveConfirmed(owner, request, pause.get())
+                        : mailboxes::change);
         AccountState after = owner.cached();
         return new Changed(
                 identifiers.leftBy(request, after, new Permissions(after, new Actor.Owner())));
     }
 
+    private Optional<AccountPause> pauseForAdministrator(Call<MailboxTopic> on, AccountId id) {
+        return on.caller().owns(id)
+                ? Optional.empty()
+                : Optional.of(on.topic().pauses().afresh(on.accounts().names().entry(account)))
+                        .filter(AccountPause::isOn);
+    }
+
     /** What an administrator sets is not paused. */
-    private static void giveConfirmed(AccountOwner owner, Request.SetAcl request) {
+    private static void giveConfirmed(
+            AccountOwner owner, Request.SetAcl request, AccountPause pause) {
         owner.executeTogether(
                 "rights",
                 commit -> {
                     commit.add(request);
-                    Pauses.confirm(commit, request);
+                    pause.confirm(commit, request);
                 });
     }
 
