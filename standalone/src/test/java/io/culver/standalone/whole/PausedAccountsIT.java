@@ -7,13 +7,18 @@ import com.unboundid.ldap.listener.InMemoryDirectoryServerConfig;
 import com.unboundid.ldap.listener.InMemoryListenerConfig;
 import io.culver.standalone.Commands;
 import io.culver.standalone.administration.AdministrationClient;
+import io.culver.standalone.config.ConfigFile;
+import io.culver.standalone.config.Settings;
+import io.culver.standalone.server.CulverServer;
 import io.culver.testkit.EarlierVersion;
 import io.culver.testkit.imap.ImapClient;
 import io.culver.testkit.proof.Proof;
 import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -83,7 +88,11 @@ class PausedAccountsIT {
                 assertEquals(expected, Set.copyOf(run("account paused --config=" + config)));
                 earlier.stop();
             }
-            try (var _ = CulverProcess.start(serve)) {
+            Map<String, Object> values = new HashMap<>(ConfigFile.read(config));
+            values.put("culver.data", folder.resolve("data").toString());
+            values.put("culver.imap.port", 0);
+            values.put("culver.imap.insecure-plaintext-login", true);
+            try (var _ = CulverServer.start(Settings.of(values))) {
                 assertEquals(expected, Set.copyOf(run("account paused --config=" + config)));
                 run("account confirm ada");
                 run("account confirm leaves");
