@@ -83,7 +83,7 @@ public record Share(
     static void notePaused(Optional<Long> count, LoginName account, Output out) {
         count.ifPresent(it ->
                 out.note(
-                        "paused, as the account's user is gone: %s of these shares; 'account confirm %s --dry-run' names them"
+                        "paused, as the account's user is gone: %s of these shares; 'account confirm %s --preview' names them"
                                 .formatted(it, account)));
     }
 
