@@ -11,6 +11,8 @@ import io.culver.accounts.store.DirectorySlice;
 import io.culver.accounts.store.Registry;
 import io.culver.mailbox.domain.AccountState;
 import io.culver.mailbox.domain.Annotations;
+import io.culver.mailbox.domain.Confirmable;
+import io.culver.mailbox.domain.Confirmations;
 import io.culver.mailbox.domain.MailboxState;
 import io.culver.mailbox.sharing.AclIdentifiers;
 import io.culver.mailbox.store.CoreSections;
@@ -20,12 +22,14 @@ import io.culver.mailbox.store.RetentionSetting;
 import io.culver.mailbox.store.encryption.KeyRows;
 import io.culver.mailbox.store.encryption.codec.KeyCodec;
 import io.culver.model.AccountId;
+import io.culver.model.AclEntry;
 import io.culver.model.EmailId;
 import io.culver.model.MailException;
 import io.culver.model.Secret;
 import io.culver.node.NodeCatalogue;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -267,7 +271,8 @@ final class Picture {
         put(label + " settings", new TreeMap<>(state.quotaSettings()));
         put(label + " lives", state.lives().later().size());
         state.subscriptions().forEach(it -> put(label + " subscription " + it, ""));
-        add(label, state.annotations());
+        add(label, state.annotations().with(Map.of(Confirmations.NAME, Optional.empty())));
+        addConfirmations(label, state);
         for (MailboxState it : state.mailboxes()) {
             String mailbox = label + " mailbox " + it.name();
             put(mailbox, it.use() + " " + sorted(it.acl().entries().stream(), " "));
@@ -280,6 +285,27 @@ final class Picture {
         AclIdentifiers.shares(state)
                 .users()
                 .forEach(it -> put(label + " found by " + it, store.sharing().find(it, account)));
+    }
+
+    /**
+     * By their meaning: as they are stored, they have an entry's number, and digests of random ids.
+     */
+    private void addConfirmations(String label, AccountState state) {
+        Confirmations confirmed = Confirmations.of(state);
+        if (confirmed.isDisabled()) {
+            put(label + " log knows of disabling", "");
+        }
+        Set<Confirmable> others = new HashSet<>(confirmed.all());
+        for (MailboxState mailbox : state.mailboxes()) {
+            for (AclEntry entry : mailbox.acl().entries()) {
+                if (others.remove(Confirmable.of(mailbox.id(), entry))) {
+                    put(
+                            label + " confirmed " + mailbox.name() + " " + entry.name(),
+                            entry.rights());
+                }
+            }
+        }
+        others.forEach(it -> put(label + " confirmed " + it, ""));
     }
 
     private void add(String holder, Annotations annotations) {
