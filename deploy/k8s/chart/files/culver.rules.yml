@@ -414,11 +414,18 @@ groups:
           runbook: docs/operating/repair.md#limits
       - alert: CulverMisuse
         expr: >-
-          increase(imap_alarms_total[1h]) > 0 or increase(culver_alarms_total[1h]) > 0
+          increase(imap_alarms_total[1h]) > 0 or increase(culver_alarms_total{alarm!="trusted-guesses"}[1h]) > 0
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.alarm }}: the class audit in the log names the user or address"
           runbook: docs/operating/monitoring.md#misuse
+      - alert: CulverGuessingThroughWebmail
+        expr: >-
+          increase(culver_alarms_total{alarm="trusted-guesses"}[1h]) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: "Guesses from a trusted network delay a user: let webmail name its clients (culver.imap.client-address-from)"
+          runbook: docs/operating/proxies.md#webmail-and-dovecots-proxy
       - alert: CulverSpamFilterAway
         expr: >-
           culver_spam_filter_away == 1

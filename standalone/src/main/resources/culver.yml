@@ -307,8 +307,9 @@ culver:
     certificate-attribute: ""
 
   limits:
-    # Networks whose clients are exempt from the limits from here to `guesses-per-address`, including the delays
-    # after wrong passwords. Use it for monitoring, load tests and proxies with limits of their own.
+    # Networks whose clients are exempt from the limits on connections, commands and searches below, and from
+    # `guesses-per-address`. Their wrong passwords still delay that user's logins from that address. Use it for
+    # monitoring, load tests and proxies with limits of their own. Mailbox nodes read it for the console.
     # Comma-separated, such as `10.1.0.0/16, 2001:db8::/32`; an empty value trusts nobody. Limits on lines,
     # literals and time always apply.
     trusted-networks: 127.0.0.0/8, ::1
@@ -336,7 +337,8 @@ culver:
     # clients must log in within a minute.
     login-delay-max: 15s
     # How many wrong passwords a minute are allowed for one user, in total, from addresses that have tried more
-    # than five in a day. Addresses from which the user has logged in before are exempt.
+    # than five in a day. Addresses from which the user has logged in before are exempt. Each trusted address
+    # has this rate for each user by itself.
     guesses-per-user: 1
     # How many wrong passwords a minute are allowed from one address (one /48 with IPv6), for users who have not
     # logged in from there before. Each further user who logs in from the address raises the limit by one.

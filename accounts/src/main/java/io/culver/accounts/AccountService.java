@@ -145,7 +145,13 @@ public final class AccountService implements AutoCloseable {
                 new Authenticator(store.directory(), byPassword, scram, external, actingUsers);
         logins =
                 new LoginHistory(
-                        store, recording, clock, random, config.countries(), node.meters());
+                        store,
+                        recording,
+                        clock,
+                        random,
+                        config.countries(),
+                        throttle::failedUsers,
+                        node.meters());
         forNodes =
                 List.of(
                         new AdmissionGrpcService(throttle),

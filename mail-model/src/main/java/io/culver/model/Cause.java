@@ -18,6 +18,12 @@ public enum Cause implements Reason {
     TOO_MANY_LOGINS(MailError.UNAVAILABLE, "Too many logins at the moment; retry in 30 seconds"),
     /** No account has the address, but the store may lack accounts. Nothing is out of order. */
     DOUBTFUL_RECIPIENT(MailError.LIMIT, "Accounts are being recovered; try again later"),
+    /** A password was refused unchecked, because of its client's earlier attempts. */
+    TOO_MANY_ATTEMPTS(MailError.LIMIT, "Too many login attempts"),
+    /** A user has chosen a password that may have been stolen. */
+    FORMER_PASSWORD(
+            MailError.INVALID,
+            "arguments.password: the account had it before, so somebody else may know it"),
     /** The credential is right. Such a login is no guess, and must not get its address banned. */
     SUSPENDED_DOMAIN(MailError.AUTHENTICATION_FAILED, "Account disabled: its domain is suspended");
 

@@ -215,6 +215,7 @@ public final class MailboxNode implements AutoCloseable {
                         it -> consent.until(it).isPresent(),
                         history.trail(),
                         settings.throttle(),
+                        settings.trustedNetworks(),
                         settings.console());
         takeOver = new TakeOverTopic(core, access, events);
         figures = new FiguresTopic(core, process.data(), () -> site.site().known().serves());

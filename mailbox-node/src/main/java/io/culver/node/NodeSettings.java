@@ -1,5 +1,6 @@
 package io.culver.node;
 
+import io.culver.model.Network;
 import io.culver.model.login.ThrottleLimits;
 import io.culver.node.admin.account.PasswordRules;
 import io.culver.node.admin.account.RetentionRange;
@@ -21,6 +22,7 @@ import java.util.Optional;
  * @param spamFilter learns what users move; closed with the node
  * @param outside the addresses that receivers and imports may have
  * @param throttle of logins to the console
+ * @param trustedNetworks as for front ends: their wrong passwords count only for their user
  * @param pushContact at which push services reach the operator
  * @param fourEyes whether releasing, searching and exporting legal holds need a second officer
  */
@@ -29,6 +31,7 @@ public record NodeSettings(
         Optional<SpamFilter> spamFilter,
         OutsideAddresses outside,
         ThrottleLimits throttle,
+        List<Network> trustedNetworks,
         PasswordRules passwordRules,
         SieveLanguage sieve,
         RelaySetting relay,
@@ -45,6 +48,7 @@ public record NodeSettings(
                     Optional.empty(),
                     new OutsideAddresses(List.of()),
                     ThrottleLimits.STANDARD,
+                    List.of(),
                     PasswordRules.STANDARD,
                     new SieveLanguage(),
                     RelaySetting.NONE,

@@ -60,6 +60,8 @@ public final class ThrottleCodec {
                 .setMaxDelayMilliseconds((int) limits.maxDelay().toMillis())
                 .setPerUser(limits.perUser())
                 .setPerAddress(limits.perAddress())
+                .setOtherUsers(limits.otherUsers())
+                .setTrusted(limits.isTrusted())
                 .build();
     }
 
@@ -70,7 +72,9 @@ public final class ThrottleCodec {
                                 Duration.ofMillis(message.getFirstDelayMilliseconds()),
                                 Duration.ofMillis(message.getMaxDelayMilliseconds()),
                                 message.getPerUser(),
-                                message.getPerAddress()),
+                                message.getPerAddress(),
+                                message.getOtherUsers(),
+                                message.getTrusted()),
                 "The limits are out of range");
     }
 

@@ -57,6 +57,7 @@ public final class LoginHistoryCodec {
                 .setAddress(ByteString.copyFrom(alarm.address().getAddress()))
                 .setCountry(alarm.country().orElse(""))
                 .setGuesses(alarm.guesses())
+                .setFailedUsers(alarm.failedUsers().orElse(0))
                 .build();
     }
 
@@ -70,7 +71,8 @@ public final class LoginHistoryCodec {
                             : LoginAlarm.Kind.LOGIN_AFTER_GUESSES,
                     InetAddress.getByAddress(alarm.getAddress().toByteArray()),
                     Optional.of(alarm.getCountry()).filter(it -> !it.isEmpty()),
-                    alarm.getGuesses());
+                    alarm.getGuesses(),
+                    Optional.of(alarm.getFailedUsers()).filter(it -> it > 0));
         } catch (UnknownHostException e) {
             throw new IllegalArgumentException("not an address", e);
         }

@@ -38,14 +38,14 @@ public final class AdmissionGrpcService extends AdmissionGrpc.AdmissionImplBase 
     @Override
     public void judgeAddress(
             JudgeStrangerRequest request, StreamObserver<JudgeStrangerResponse> response) {
-        var delay =
-                throttle.addresses()
-                        .delay(
-                                ThrottleCodec.address(request.getAddress()),
-                                ThrottleCodec.decode(request.getLimits()));
+        String address = ThrottleCodec.address(request.getAddress());
+        var delay = throttle.addresses().delay(address, ThrottleCodec.decode(request.getLimits()));
         Unary.answer(
                 response,
-                JudgeStrangerResponse.newBuilder().setVerdict(ThrottleCodec.encode(delay)).build());
+                JudgeStrangerResponse.newBuilder()
+                        .setVerdict(ThrottleCodec.encode(delay))
+                        .setFailedUsers(throttle.addresses().failedUsers(address).orElse(0))
+                        .build());
     }
 
     @Override
@@ -54,8 +54,9 @@ public final class AdmissionGrpcService extends AdmissionGrpc.AdmissionImplBase 
         throttle.addresses()
                 .add(
                         ThrottleCodec.address(request.getAddress()),
+                        ThrottleCodec.name(request.getUser()),
                         ThrottleCodec.decode(request.getLimits()));
-        Unary.answer(response, AddStrangerResponse.getDefaultInstance());
+        Unary.answer(response, AddStrangerResponse.newBuilder().setCountsUsers(true).build());
     }
 
     @Override

@@ -11,6 +11,7 @@ import io.culver.proto.ThrottleCodec;
 import io.culver.proto.mailbox.v1.AddStrangerRequest;
 import io.culver.proto.mailbox.v1.AdmissionGrpc;
 import io.culver.proto.mailbox.v1.JudgeStrangerRequest;
+import io.culver.proto.mailbox.v1.JudgeStrangerResponse;
 import io.culver.proto.mailbox.v1.ListHeldRequest;
 import io.culver.proto.mailbox.v1.ReleaseRequest;
 import io.culver.proto.routing.Nodes;
@@ -57,27 +58,38 @@ public final class GrpcThrottlePeers implements ThrottlePeers {
     private record Peer(Channel node) implements AddressCounts, DelayedLogins.Register {
         @Override
         public LoginDelay delay(String address, ThrottleLimits limits) {
+            return ThrottleCodec.decode(judge(address, limits).getVerdict());
+        }
+
+        @Override
+        public Optional<Integer> failedUsers(String address) {
+            return Optional.of(judge(address, ThrottleLimits.STANDARD).getFailedUsers())
+                    .filter(it -> it > 0);
+        }
+
+        private JudgeStrangerResponse judge(String address, ThrottleLimits limits) {
             var request =
                     JudgeStrangerRequest.newBuilder()
                             .setAddress(address)
                             .setLimits(ThrottleCodec.encode(limits))
                             .build();
             try {
-                return ThrottleCodec.decode(within(LOGIN_CALL).judgeAddress(request).getVerdict());
+                return within(LOGIN_CALL).judgeAddress(request);
             } catch (StatusRuntimeException e) {
                 throw unavailable(e);
             }
         }
 
         @Override
-        public void add(String address, ThrottleLimits limits) {
+        public boolean add(String address, String user, ThrottleLimits limits) {
             var request =
                     AddStrangerRequest.newBuilder()
+                            .setUser(user)
                             .setAddress(address)
                             .setLimits(ThrottleCodec.encode(limits))
                             .build();
             try {
-                within(LOGIN_CALL).addToAddress(request);
+                return within(LOGIN_CALL).addToAddress(request).getCountsUsers();
             } catch (StatusRuntimeException e) {
                 throw unavailable(e);
             }

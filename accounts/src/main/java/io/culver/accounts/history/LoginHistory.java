@@ -50,6 +50,7 @@ public final class LoginHistory {
     private final Clock clock;
     private final RandomGenerator random;
     private final LoginAlarms alarms;
+    private final SuspectAddresses suspects;
     private final UnrecordedLogins unrecorded;
     private final WrongPasswords wrongPasswords;
     private final Cache<Kind, Repeated> successes;
@@ -87,10 +88,12 @@ public final class LoginHistory {
             Clock clock,
             RandomGenerator random,
             Countries countries,
+            SuspectAddresses suspects,
             MeterRegistry meters) {
         alarms = new LoginAlarms(countries, meters);
         unrecorded = new UnrecordedLogins(clock, meters);
         wrongPasswords = new WrongPasswords(random);
+        this.suspects = suspects;
         this.histories = store.logins();
         this.directory = store.directory();
         this.background = background;
@@ -119,13 +122,15 @@ public final class LoginHistory {
      * Logins that are alike.
      *
      * @param account absent if they failed
+     * @param isTrusted as {@link LoginRequest#isTrusted}
      */
     private record Kind(
             Optional<AccountId> account,
             LoginName name,
             LoginClient client,
             String credential,
-            String failure) {}
+            String failure,
+            boolean isTrusted) {}
 
     /** Counts the logins after the first one. */
     private static final class Repeated {
@@ -157,7 +162,8 @@ public final class LoginHistory {
                             identity.user(),
                             shortened(request.client()),
                             identity.credential(),
-                            ""),
+                            "",
+                            request.isTrusted()),
                     false);
             return identity;
         } catch (MailException refusal) {
@@ -169,7 +175,8 @@ public final class LoginHistory {
                                 claimed.get(),
                                 shortened(request.client()),
                                 "",
-                                String.valueOf(refusal.getMessage())),
+                                String.valueOf(refusal.getMessage()),
+                                request.isTrusted()),
                         wrongPasswords.isRepeated(request));
             }
             throw refusal;
@@ -248,7 +255,11 @@ public final class LoginHistory {
         try {
             Optional<AccountId> account = kind.account().or(() -> accountOf(kind.name()));
             if (account.isPresent()) {
-                write(kind.name(), account.get(), logins);
+                write(
+                        kind.name(),
+                        account.get(),
+                        logins,
+                        kind.isTrusted() ? SuspectAddresses.NONE : suspects);
             }
         } catch (MailException e) {
             unrecorded.add(logins, String.valueOf(e.getMessage()));
@@ -259,7 +270,8 @@ public final class LoginHistory {
         return directory.findQuickly(name).map(DirectoryEntry::account);
     }
 
-    private void write(LoginName user, AccountId account, PastLogins logins) {
+    private void write(
+            LoginName user, AccountId account, PastLogins logins, SuspectAddresses addresses) {
         for (int i = 0; i < AccountLimits.LOST_RACES; i++) {
             Optional<StoredLogins> stored =
                     i == 0 ? histories.findQuickly(account) : histories.find(account);
@@ -270,8 +282,7 @@ public final class LoginHistory {
             Instant now = Clocks.steady(clock).nowFor(LoginHistoryLimits.LOGINS_KEPT);
             List<PastLogins> after = RecentLogins.add(before, logins, now);
             PastAlarms past = alarms(stored, account);
-            List<LoginAlarms.Raised> raised =
-                    logins.isSuccess() ? alarms.judge(before, past.last(), logins) : List.of();
+            List<LoginAlarms.Raised> raised = alarms.judge(before, past.last(), logins, addresses);
             var next =
                     new StoredLogins(
                             new UUID(random.nextLong(), random.nextLong()),

@@ -8,20 +8,25 @@ import io.culver.model.time.Clocks;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /** The counts of the addresses that belong to this node. Thread-safe. */
 final class AddressLimit implements AddressCounts {
     /** How long an address is remembered after its last wrong password. */
     private static final Duration MEMORY = Duration.ofDays(1);
 
-    /** Each takes about 200 octets. */
-    private static final int MAX_ADDRESSES = HeapShare.OF_THIS_PROCESS.entries(1, 200);
+    /** Each takes about 350 octets. */
+    private static final int MAX_ADDRESSES = HeapShare.OF_THIS_PROCESS.entries(2, 350);
 
     private final Clock clock;
-    private final RecentMap<String, LeakyBucket> addresses;
+    private final MisuseAlarms alarms;
+    private final RecentMap<String, Counts> addresses;
 
-    AddressLimit(Clock clock) {
+    private record Counts(LeakyBucket wrong, FailedUsers users) {}
+
+    AddressLimit(Clock clock, MisuseAlarms alarms) {
         this.clock = Clocks.monotonic(clock);
+        this.alarms = alarms;
         this.addresses = new RecentMap<>(clock, MEMORY, MAX_ADDRESSES);
     }
 
@@ -31,15 +36,39 @@ final class AddressLimit implements AddressCounts {
         return limits.rejects(delay) ? LoginDelay.REJECTED : LoginDelay.of(delay, false);
     }
 
-    private Duration delay(LeakyBucket wrong, ThrottleLimits limits) {
-        return wrong.delay(limits.perAddress(), limits.perAddress(), clock.millis());
+    private Duration delay(Counts counts, ThrottleLimits limits) {
+        return counts.wrong.delay(limits.perAddress(), limits.perAddress(), clock.millis());
     }
 
     @Override
-    public synchronized void add(String address, ThrottleLimits limits) {
-        LeakyBucket wrong = addresses.get(address).orElseGet(LeakyBucket::new);
-        wrong.add(limits.perAddress(), clock.millis());
-        addresses.put(address, wrong);
+    public synchronized boolean add(String address, String user, ThrottleLimits limits) {
+        renewed(address).wrong.add(limits.perAddress(), clock.millis());
+        addUser(address, user, limits);
+        return true;
+    }
+
+    /** Counts only the user of a wrong password. */
+    synchronized void addUser(String address, String user, ThrottleLimits limits) {
+        FailedUsers users = renewed(address).users;
+        long now = clock.millis();
+        if (!user.isEmpty() && users.add(user, limits, now)) {
+            String reason = users.ifMany(now).orElseThrow() + " users failed to log in";
+            alarms.raise(MisuseAlarms.MANY_ACCOUNTS, address, user, reason).log("Alarm");
+        }
+    }
+
+    private Counts renewed(String address) {
+        Counts counts =
+                addresses
+                        .get(address)
+                        .orElseGet(() -> new Counts(new LeakyBucket(), new FailedUsers()));
+        addresses.put(address, counts);
+        return counts;
+    }
+
+    @Override
+    public synchronized Optional<Integer> failedUsers(String address) {
+        return addresses.get(address).flatMap(it -> it.users.ifMany(clock.millis()));
     }
 
     /** All addresses with wrong passwords. */
@@ -48,7 +77,7 @@ final class AddressLimit implements AddressCounts {
                 .map(it ->
                         new DelayedLogins(
                                 it.getKey(),
-                                it.getValue().total(),
+                                it.getValue().wrong.total(),
                                 List.of(),
                                 0,
                                 delay(it.getValue(), limits)))

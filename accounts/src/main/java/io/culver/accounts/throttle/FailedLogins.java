@@ -17,7 +17,6 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.random.RandomGenerator;
 
 /**
  * The wrong passwords for each user, and the networks from which the user has logged in.
@@ -57,11 +56,9 @@ public final class FailedLogins {
     /** A user at an address or in a network. */
     private record Place(String user, String where) {}
 
-    FailedLogins(Clock clock, RandomGenerator random) {
-        byte[] octets = new byte[32];
-        random.nextBytes(octets);
+    FailedLogins(Clock clock, Secret key) {
         this.clock = Clocks.monotonic(clock);
-        this.key = Secret.of(octets);
+        this.key = key;
         this.known = new RecentMap<>(clock, KNOWN, MAX_KNOWN);
         this.tried = new RecentMap<>(clock, DAY, MAX_TRIED);
         this.users = new RecentMap<>(clock, DAY, MAX_USERS);

@@ -19,6 +19,11 @@ final class LeakyBucket {
         return total;
     }
 
+    /** The wrong passwords that are not wholly forgotten. */
+    int level(int perMinute, long now) {
+        return (int) Math.ceil(left(perMinute, now));
+    }
+
     /** The time until another wrong password is allowed. */
     Duration delay(int perMinute, int burst, long now) {
         double tooMany = left(perMinute, now) + 1 - burst;

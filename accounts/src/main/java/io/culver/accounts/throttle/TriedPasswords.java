@@ -71,11 +71,16 @@ final class TriedPasswords {
         return (int) all.stream().filter(tried -> tried.isInProgress(now)).count();
     }
 
+    /** The attempts in progress that count as wrong. */
+    int suspect(long now) {
+        return Math.max(0, inProgress(now) - FREE_ATTEMPTS);
+    }
+
     /** How long the next password has to wait. */
     Duration delay(ThrottleLimits limits, long now) {
         long recent = now - DELAYING.toMillis();
         long wrong = all.stream().filter(it -> it.isWrong && it.triedAt >= recent).count();
-        return limits.delayAfter((int) wrong + Math.max(0, inProgress(now) - FREE_ATTEMPTS));
+        return limits.delayAfter((int) wrong + suspect(now));
     }
 
     void expire(long before) {
@@ -93,10 +98,21 @@ final class TriedPasswords {
             return LoginDelay.REJECTED;
         }
         Duration delay = delay(limits, now);
-        var tried = new Tried(password, now, now + delay.toMillis());
-        tried.inProgress = 1;
-        all.add(tried);
+        enter(password, delay, now);
         return LoginDelay.of(delay, isKnown);
+    }
+
+    /** Notes an attempt that is checked after this delay. */
+    void enter(long password, Duration delay, long now) {
+        Tried tried = find(password).orElseGet(() -> added(new Tried(password, now, now)));
+        tried.inProgress++;
+        tried.triedAt = now;
+        tried.mayCheckAt = now + delay.toMillis();
+    }
+
+    private Tried added(Tried tried) {
+        all.add(tried);
+        return tried;
     }
 
     /**

@@ -60,7 +60,13 @@ class LoginHistoryTest {
     private final List<Runnable> writes = new ArrayList<>();
     private final LoginHistory history =
             new LoginHistory(
-                    store, writes::add, clock, new Random(1), LoginHistoryTest::country, meters);
+                    store,
+                    writes::add,
+                    clock,
+                    new Random(1),
+                    LoginHistoryTest::country,
+                    SuspectAddresses.NONE,
+                    meters);
 
     /** Some addresses have no country. */
     private static Optional<String> country(InetAddress address) {
@@ -208,7 +214,14 @@ class LoginHistoryTest {
                         store.grants(),
                         store.sharing(),
                         store.registry());
-        return new LoginHistory(other, background, clock, new Random(1), Countries.NONE, meters);
+        return new LoginHistory(
+                other,
+                background,
+                clock,
+                new Random(1),
+                Countries.NONE,
+                SuspectAddresses.NONE,
+                meters);
     }
 
     /** Three logins, in two writes. */
@@ -418,7 +431,8 @@ class LoginHistoryTest {
                         LoginAlarm.Kind.LOGIN_AFTER_GUESSES,
                         stranger(1).address(),
                         Optional.of("FR"),
-                        20),
+                        20,
+                        Optional.empty()),
                 kept.getFirst());
 
         clock.advance(LoginHistoryLimits.LOGINS_KEPT.plusDays(1));

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.culver.accounts.directory.DirectoryRig;
 import io.culver.accounts.history.Countries;
 import io.culver.accounts.history.LoginHistory;
+import io.culver.accounts.history.SuspectAddresses;
 import io.culver.accounts.password.Passwords;
 import io.culver.accounts.source.IdentitySources;
 import io.culver.accounts.store.AccountDirectory;
@@ -54,7 +55,13 @@ class RememberedPasswordsTest {
             new DirectoryRig(IdentitySources.NONE, watched, Passwords.REMEMBERED);
     private final LoginHistory history =
             new LoginHistory(
-                    watched, Runnable::run, node.clock, new Random(1), Countries.NONE, node.meters);
+                    watched,
+                    Runnable::run,
+                    node.clock,
+                    new Random(1),
+                    Countries.NONE,
+                    SuspectAddresses.NONE,
+                    node.meters);
     private boolean isCutOff;
 
     private <T> T watch(Class<T> port, T stored) {

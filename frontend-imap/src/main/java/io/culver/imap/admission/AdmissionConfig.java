@@ -10,8 +10,8 @@ import java.util.List;
 /**
  * The limits on clients and users that an operator can set.
  *
- * @param trustedNetworks networks whose clients are exempt from all limits below, such as load
- *     tests, monitoring, and proxies with limits of their own
+ * @param trustedNetworks networks whose clients are exempt from the limits below, such as load
+ *     tests, monitoring, and proxies. Only their wrong passwords for each user are limited
  * @param connectionsPerMinute connections that one client may open at once, and then per minute,
  *     besides {@code connectionsPerUserAndAddress} for each further user who logs in from there
  * @param connectionsBeforeLogin unauthenticated connections of all clients; at the limit, the

@@ -21,7 +21,6 @@ public final class AdmissionControl {
     private final ConnectionRate rate;
     private final AddressUsers addressUsers;
     private final Users users;
-    private final Alarms alarms;
     private final LimitHits hits;
     private final boolean hasExemptions;
 
@@ -29,8 +28,7 @@ public final class AdmissionControl {
         this.config = config;
         this.addressUsers = new AddressUsers(clock);
         this.rate = new ConnectionRate(clock, config);
-        this.alarms = new Alarms(clock, hits);
-        this.users = new Users(clock, config, alarms, hits);
+        this.users = new Users(clock, config, new Alarms(clock, hits), hits);
         this.hits = hits;
         this.hasExemptions = true;
     }
@@ -39,7 +37,6 @@ public final class AdmissionControl {
         this.config = shared.config;
         this.addressUsers = shared.addressUsers;
         this.rate = shared.rate;
-        this.alarms = shared.alarms;
         this.users = shared.users;
         this.hits = shared.hits;
         this.hasExemptions = false;
@@ -90,20 +87,13 @@ public final class AdmissionControl {
         }
     }
 
-    /** How a login with this password is throttled; empty if the client is trusted. */
-    public Optional<LoginAttempt> attempt(InetAddress client, String user, Secret password) {
-        if (trusts(client)) {
-            return Optional.empty();
-        }
-        ThrottleLimits limits = config.throttle().withUsers(addressUsers.besidesOne(client));
-        return Optional.of(LoginAttempt.of(user, client, password, limits));
-    }
-
-    /** Counts a failed login, and reports a client that fails for too many different users. */
-    public void loginFailed(InetAddress client, String user) {
-        if (!trusts(client)) {
-            alarms.loginFailed(client, user, addressUsers.besidesOne(client));
-        }
+    /** How a login with this password is throttled. */
+    public LoginAttempt attempt(InetAddress client, String user, Secret password) {
+        ThrottleLimits limits =
+                trusts(client)
+                        ? config.throttle().trusted()
+                        : config.throttle().withUsers(addressUsers.besidesOne(client));
+        return LoginAttempt.of(user, client, password, limits);
     }
 
     /** Counts a login that has no connection here, as one at an MTA. */

@@ -17,8 +17,7 @@ public final class Guesses {
     public static LoginRequest throttled(
             Claim claim, LoginClient client, AdmissionControl admission) {
         Optional<LoginAttempt> attempt =
-                claim.guessable()
-                        .flatMap(it -> admission.attempt(client.address(), claim.user(), it));
+                claim.guessable().map(it -> admission.attempt(client.address(), claim.user(), it));
         if (attempt.isEmpty()) {
             return claim.toRequest(client);
         }

@@ -9,6 +9,7 @@ import io.culver.imap.protocol.LoginConfig;
 import io.culver.imap.store.Account;
 import io.culver.imap.store.LoginResult;
 import io.culver.imap.store.MailStore;
+import io.culver.model.Cause;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
@@ -111,7 +112,7 @@ public final class HttpLogins {
             Function<LoginClient, LoginRequest> request) {
         InetAddress address = client.address.getAddress();
         if (!admission.mayConnect(address)) {
-            throw new MailException(MailError.LIMIT, "Too many logins from this address");
+            throw Cause.TOO_MANY_ATTEMPTS.refusal().withText("Too many logins from this address");
         }
         Account account;
         try {
@@ -134,9 +135,6 @@ public final class HttpLogins {
                     user,
                     hasFailed ? LoginLog.Result.FAILED : LoginLog.Result.UNAVAILABLE,
                     refusal);
-            if (hasFailed) {
-                admission.loginFailed(address, user);
-            }
             throw refusal;
         }
         LoginName name = account.identity().user();
@@ -163,7 +161,7 @@ public final class HttpLogins {
             }
             case LoginResult.Rejected() -> {
                 hits.count(ClientLimit.LOGIN_SPRAYING);
-                throw new MailException(MailError.LIMIT, "Too many login attempts");
+                throw Cause.TOO_MANY_ATTEMPTS.refusal();
             }
         };
     }

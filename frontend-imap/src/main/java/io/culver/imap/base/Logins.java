@@ -183,9 +183,6 @@ final class Logins {
             }
             hasEnded = true;
             log.ended(session, mechanism, claim.user(), result, reason);
-            if (result == Result.FAILED) {
-                limits().loginFailed(session.client(), claim.user());
-            }
         }
 
         /** The password is checked after a delay. */

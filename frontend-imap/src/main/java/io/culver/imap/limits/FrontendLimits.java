@@ -300,14 +300,8 @@ public final class FrontendLimits {
     /** Clients whose connections and users are counted: each takes up to 512 octets. */
     public static final int REMEMBERED_CLIENTS = HeapShare.OF_THIS_PROCESS.entries(1, 512);
 
-    /** How long users and addresses are watched for alarms about misuse. */
+    /** How long users are watched for alarms about misuse. */
     public static final Duration ALARM_PERIOD = Duration.ofDays(1);
-
-    /**
-     * An alarm is raised when logins from one address fail for this many users within {@link
-     * #ALARM_PERIOD}.
-     */
-    public static final int ALARMING_USERS = 20;
 
     /**
      * An alarm is raised when one user downloads this much within {@link #ALARM_PERIOD}: most

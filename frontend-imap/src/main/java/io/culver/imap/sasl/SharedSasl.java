@@ -68,9 +68,4 @@ public final class SharedSasl implements Sasl {
     public void loggedIn(InetAddress client, LoginName user) {
         admission.loggedIn(client, user);
     }
-
-    @Override
-    public void loginFailed(InetAddress client, String user) {
-        admission.loginFailed(client, user);
-    }
 }

@@ -113,7 +113,7 @@ class AdmissionControlTest {
             for (int command = 0; command < 10; command++) {
                 assertEquals(Duration.ZERO, connection.countCommand());
             }
-            assertEquals(Optional.empty(), admission.attempt(TRUSTED, "alice", Secret.of("any")));
+            assertTrue(admission.attempt(TRUSTED, "alice", Secret.of("any")).limits().isTrusted());
         }
     }
 
@@ -125,10 +125,11 @@ class AdmissionControlTest {
         assertEquals(standard, perAddress());
         assertTrue(admission.admit(HERE, new LoginName("bob")).isPresent());
         assertEquals(standard + 1, perAddress());
+        assertEquals(1, admission.attempt(HERE, "eve", Secret.of("any")).limits().otherUsers());
     }
 
     private int perAddress() {
-        return admission.attempt(HERE, "eve", Secret.of("any")).orElseThrow().limits().perAddress();
+        return admission.attempt(HERE, "eve", Secret.of("any")).limits().perAddress();
     }
 
     @Test

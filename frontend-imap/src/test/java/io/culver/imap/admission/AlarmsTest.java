@@ -26,33 +26,6 @@ class AlarmsTest {
         return meters.counter("imap_alarms_total", "alarm", name).count();
     }
 
-    private void failForMany(InetAddress client, int users) {
-        for (int i = 0; i < users; i++) {
-            admission.loginFailed(client, "user" + i);
-        }
-    }
-
-    @Test
-    void reportsAnAddressThatFailsForManyUsersOnceADay() {
-        failForMany(HERE, FrontendLimits.ALARMING_USERS - 1);
-        failForMany(HERE, FrontendLimits.ALARMING_USERS - 1);
-        failForMany(THERE, 1);
-        assertEquals(0, alarms("many-accounts"));
-
-        failForMany(HERE, 10 * FrontendLimits.ALARMING_USERS);
-        assertEquals(1, alarms("many-accounts"));
-
-        clock.advance(FrontendLimits.ALARM_PERIOD);
-        failForMany(HERE, FrontendLimits.ALARMING_USERS);
-        assertEquals(2, alarms("many-accounts"));
-    }
-
-    @Test
-    void trustsWhoeverIsExemptFromLimits() {
-        failForMany(InetAddress.getLoopbackAddress(), FrontendLimits.ALARMING_USERS);
-        assertEquals(0, alarms("many-accounts"));
-    }
-
     @Test
     void reportsAUserWhoDownloadsWholeAccounts() {
         var alice = new LoginName("alice");
@@ -65,16 +38,5 @@ class AlarmsTest {
         assertEquals(1, alarms("mass-download"));
         admission.admit(THERE, alice).orElseThrow().countSent(MEBIBYTE);
         assertEquals(1, alarms("mass-download"));
-    }
-
-    @Test
-    void anAddressOfManyUsersMayFailForMore() {
-        for (int i = 0; i < 46; i++) {
-            admission.loggedIn(HERE, new LoginName("good" + i));
-        }
-        failForMany(HERE, 24);
-        assertEquals(0, alarms("many-accounts"));
-        failForMany(HERE, 100);
-        assertEquals(1, alarms("many-accounts"));
     }
 }

@@ -105,7 +105,7 @@ class GuessingTest {
             return;
         }
         Secret password = Secret.of("guess " + random.nextLong());
-        LoginAttempt attempt = frontEnd.attempt(client, users.get(), password).orElseThrow();
+        LoginAttempt attempt = frontEnd.attempt(client, users.get(), password);
         LoginDelay delay = node.begin(attempt);
         after(
                 (delay.isRejected() ? PAUSE : delay.time().plus(CHECK)).plus(ROUND_TRIP),
@@ -125,7 +125,7 @@ class GuessingTest {
         if (!frontEnd.mayConnect(client)) {
             return Optional.empty();
         }
-        LoginAttempt attempt = frontEnd.attempt(client, user, Secret.of("right")).orElseThrow();
+        LoginAttempt attempt = frontEnd.attempt(client, user, Secret.of("right"));
         LoginDelay delay = node.begin(attempt);
         if (delay.isRejected()) {
             return Optional.empty();

@@ -60,10 +60,8 @@ public final class AuthServer implements Listener.Protocol {
     /** Records the outcome of a login. */
     void ended(LoginClient client, Outcome outcome) {
         log.ended(client, outcome);
-        switch (outcome.kind()) {
-            case OK -> sasl.loggedIn(client.address(), new LoginName(outcome.user()));
-            case FAILED, REJECTED -> sasl.loginFailed(client.address(), outcome.user());
-            case REFUSED, UNAVAILABLE, ABANDONED -> {}
+        if (outcome.kind() == Outcome.Kind.OK) {
+            sasl.loggedIn(client.address(), new LoginName(outcome.user()));
         }
     }
 

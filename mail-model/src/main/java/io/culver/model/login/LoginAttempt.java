@@ -1,5 +1,6 @@
 package io.culver.model.login;
 
+import io.culver.model.Cause;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
@@ -29,7 +30,7 @@ public record LoginAttempt(
     public enum Outcome {
         RIGHT,
         WRONG,
-        /** The password was not checked, or the result is unknown. */
+        /** The password was not checked, the result is unknown, or its domain is suspended. */
         UNCHECKED
     }
 
@@ -70,11 +71,21 @@ public record LoginAttempt(
             outcome = Outcome.RIGHT;
             return result;
         } catch (MailException refusal) {
-            outcome = refusal.error() == MailError.AUTHENTICATION_FAILED ? Outcome.WRONG : outcome;
+            outcome = isGuess(refusal) ? Outcome.WRONG : outcome;
             throw refusal;
         } finally {
             onEnd.accept(outcome);
         }
+    }
+
+    /**
+     * A node that is too busy to hash still accepts a password that it remembers, so its refusal
+     * answers a guess. From a trusted network, a guesser could keep it that busy.
+     */
+    private boolean isGuess(MailException refusal) {
+        return refusal.error() == MailError.AUTHENTICATION_FAILED
+                ? !refusal.has(Cause.SUSPENDED_DOMAIN)
+                : limits.isTrusted() && refusal.has(Cause.TOO_MANY_LOGINS);
     }
 
     /**

@@ -8,8 +8,8 @@ import java.util.Optional;
  *
  * @param actingFor the user whose mail is requested, if it is not the one whose credential this is.
  *     RFC 4616 §2 calls it the authorization identity.
- * @param attempt empty if the login is not throttled: the client is trusted, or the credential
- *     cannot be guessed
+ * @param attempt empty if the login is not throttled: the credential cannot be guessed, or a front
+ *     end of 0.7 trusts the client
  */
 public record LoginRequest(
         Credential credential,
@@ -24,6 +24,12 @@ public record LoginRequest(
 
     public LoginRequest throttledAs(LoginAttempt counted) {
         return new LoginRequest(credential, actingFor, client, Optional.of(counted));
+    }
+
+    /** Whether a password comes from a trusted network. */
+    public boolean isTrusted() {
+        return attempt.map(it -> it.limits().isTrusted())
+                .orElseGet(() -> credential.user().isPresent());
     }
 
     /** This login at an MTA. */

@@ -25,9 +25,6 @@ public interface Sasl {
     /** Counts a user at an address: one that many share gets higher limits. */
     void loggedIn(InetAddress client, LoginName user);
 
-    /** Counts a failed login, for the alarm about an address that tries many users. */
-    void loginFailed(InetAddress client, String user);
-
     /** One run of a mechanism. */
     interface Exchange {
         /** The challenge for a client that sends no initial response. */

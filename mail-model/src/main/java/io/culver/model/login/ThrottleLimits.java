@@ -12,8 +12,17 @@ import java.time.Duration;
  * @param perUser wrong passwords a minute for one user, from all addresses together that have
  *     guessed repeatedly
  * @param perAddress wrong passwords a minute from one address, for users who are new there
+ * @param otherUsers those who log in from the address, besides one
+ * @param isTrusted whether the address is in a trusted network. Many may share it, as behind
+ *     webmail, so its wrong passwords count only for their user at this address
  */
-public record ThrottleLimits(Duration firstDelay, Duration maxDelay, int perUser, int perAddress) {
+public record ThrottleLimits(
+        Duration firstDelay,
+        Duration maxDelay,
+        int perUser,
+        int perAddress,
+        int otherUsers,
+        boolean isTrusted) {
     public static final ThrottleLimits STANDARD =
             new ThrottleLimits(Duration.ofSeconds(2), Duration.ofSeconds(15), 1, 20);
 
@@ -26,9 +35,20 @@ public record ThrottleLimits(Duration firstDelay, Duration maxDelay, int perUser
         }
     }
 
+    /** For an address of one user, which is not trusted. */
+    public ThrottleLimits(Duration firstDelay, Duration maxDelay, int perUser, int perAddress) {
+        this(firstDelay, maxDelay, perUser, perAddress, 0, false);
+    }
+
+    /** The same limits for a trusted address. A node of 0.7 sees only that it has no limit. */
+    public ThrottleLimits trusted() {
+        return new ThrottleLimits(firstDelay, maxDelay, perUser, Integer.MAX_VALUE, 0, true);
+    }
+
     /** The same limits for an address from which this many further users log in. */
     public ThrottleLimits withUsers(int further) {
-        return new ThrottleLimits(firstDelay, maxDelay, perUser, perAddress + further);
+        return new ThrottleLimits(
+                firstDelay, maxDelay, perUser, perAddress + further, further, false);
     }
 
     /** Whether an attempt is rejected instead of waiting this long. */

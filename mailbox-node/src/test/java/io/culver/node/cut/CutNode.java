@@ -199,6 +199,7 @@ final class CutNode implements AutoCloseable {
                 usual.spamFilter(),
                 new OutsideAddresses(List.of(Network.parse("127.0.0.0/8"))),
                 new ThrottleLimits(Duration.ofMillis(1), Duration.ofMillis(2), 1, 20),
+                usual.trustedNetworks(),
                 usual.passwordRules(),
                 usual.sieve(),
                 new RelaySetting(Optional.of(relay), 100, 100),

@@ -12,6 +12,9 @@ import io.culver.model.Secret;
 import io.culver.model.login.LoginAttempt;
 import io.culver.model.login.LoginAttempt.Outcome;
 import io.culver.model.login.ThrottleLimits;
+import io.culver.proto.mailbox.v1.AddStrangerRequest;
+import io.culver.proto.mailbox.v1.AddStrangerResponse;
+import io.culver.proto.mailbox.v1.AdmissionGrpc;
 import io.culver.proto.routing.Nodes;
 import io.culver.testkit.ManualClock;
 import io.grpc.CallOptions;
@@ -23,12 +26,14 @@ import io.grpc.MethodDescriptor;
 import io.grpc.Server;
 import io.grpc.inprocess.InProcessChannelBuilder;
 import io.grpc.inprocess.InProcessServerBuilder;
+import io.grpc.stub.StreamObserver;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
@@ -40,6 +45,8 @@ class GrpcThrottlePeersTest {
     /** An address may have one wrong password, and then is rejected. */
     private static final ThrottleLimits LIMITS =
             new ThrottleLimits(Duration.ZERO, Duration.ZERO, 1, 1);
+
+    private static final InetAddress CLIENT = InetAddress.ofLiteral("192.0.2.1");
 
     private final String name = UUID.randomUUID().toString();
     private final List<String> calls = new CopyOnWriteArrayList<>();
@@ -78,8 +85,7 @@ class GrpcThrottlePeersTest {
     }
 
     private static LoginAttempt attempt(String user, String password) {
-        return LoginAttempt.of(
-                user, InetAddress.ofLiteral("192.0.2.1"), Secret.of(password), LIMITS);
+        return LoginAttempt.of(user, CLIENT, Secret.of(password), LIMITS);
     }
 
     /** Returns whether the password was checked. */
@@ -105,6 +111,47 @@ class GrpcThrottlePeersTest {
         assertTrue(run(second, "known", Outcome.RIGHT));
         assertEquals(
                 List.of("JudgeAddress", "JudgeAddress", "AddToAddress", "JudgeAddress"), calls);
+        assertEquals(0, unshared());
+    }
+
+    private static void failForMany(Throttle... nodes) {
+        for (int i = 0; i < 20; i++) {
+            nodes[i % nodes.length].end(attempt("user" + i, "leaked"), Outcome.WRONG);
+        }
+    }
+
+    @Test
+    void countTheFailedUsersOfAnAddressTogether() throws IOException {
+        serve();
+        failForMany(first, second);
+        assertEquals(Optional.of(20), first.failedUsers(CLIENT));
+        assertEquals(Optional.of(20), second.failedUsers(CLIENT));
+        assertEquals(1, meters.counter("culver_alarms_total", "alarm", "many-accounts").count());
+    }
+
+    @Test
+    void keepTheUsersThatTheyHaveCountedAlone() throws IOException {
+        failForMany(first);
+        serve();
+        assertEquals(Optional.of(20), first.failedUsers(CLIENT));
+        assertEquals(Optional.empty(), second.failedUsers(CLIENT));
+    }
+
+    @Test
+    void countTheUsersThemselvesBesideANodeThatDoesNot() throws IOException {
+        var earlier =
+                new AdmissionGrpc.AdmissionImplBase() {
+                    @Override
+                    public void addToAddress(
+                            AddStrangerRequest request,
+                            StreamObserver<AddStrangerResponse> response) {
+                        response.onNext(AddStrangerResponse.getDefaultInstance());
+                        response.onCompleted();
+                    }
+                };
+        third = InProcessServerBuilder.forName(name).addService(earlier).build().start();
+        failForMany(first);
+        assertEquals(Optional.of(20), first.failedUsers(CLIENT));
         assertEquals(0, unshared());
     }
 

@@ -55,7 +55,8 @@ final class Guessers implements AutoCloseable {
 
     private void guess() {
         try {
-            server.guess("guess-" + tried.incrementAndGet());
+            // Culver would refuse guesses at one user unchecked, and that user's logins from here.
+            server.guess("user-" + tried.incrementAndGet(), "guess");
             answered.incrementAndGet();
         } catch (RuntimeException _) {
             // the server may refuse any guess

@@ -75,11 +75,11 @@ public interface MailServer extends AutoCloseable {
         return loggedIn(ImapClient.connectTlsTrustingAll(tls()));
     }
 
-    /** Tries a password on a new connection, and waits for the response. */
-    default void guess(String password) {
+    /** Tries a password for a user on a new connection, and waits for the response. */
+    default void guess(String user, String password) {
         try (ImapClient client = ImapClient.connect(plain())) {
             client.read();
-            client.login(TestAccount.NAME, password);
+            client.login(user, password);
         }
     }
 

@@ -252,6 +252,8 @@ final class MailboxRole {
                 SpamFilters.open(settings.spam()),
                 settings.http().outsideAddresses(),
                 settings.throttle().limits(),
+                ImapConfigs.networks(
+                        "culver.limits.trusted-networks", settings.limits().trustedNetworks()),
                 settings.accounts().passwordRules(),
                 settings.filters().language(),
                 new RelaySetting(

@@ -1,6 +1,7 @@
 package io.culver.standalone.server;
 
 import io.culver.accounts.limits.AccountLimit;
+import io.culver.accounts.throttle.MisuseAlarms;
 import io.culver.imap.limits.ClientLimit;
 import io.culver.mailbox.limits.MailboxLimit;
 import io.culver.model.login.LoginAlarm;
@@ -44,6 +45,7 @@ final class ZeroCounters {
     private void imap() {
         meters.counter("imap_unavailable_total");
         logins("imap_logins_total");
+        each("imap_alarms_total", "alarm", "mass-download");
         http("jmap");
     }
 
@@ -57,7 +59,6 @@ final class ZeroCounters {
     private void logins(String name) {
         Stream.of("ok", "failed", "unavailable")
                 .forEach(it -> meters.counter(name, "mechanism", "PLAIN", "result", it));
-        each("imap_alarms_total", "alarm", "many-accounts", "mass-download");
         each("imap_limit_hits_total", "limit", ClientLimit.values());
     }
 
@@ -67,6 +68,11 @@ final class ZeroCounters {
 
     private void mailbox() {
         each("culver_alarms_total", "alarm", LoginAlarm.Kind.values());
+        each(
+                "culver_alarms_total",
+                "alarm",
+                MisuseAlarms.MANY_ACCOUNTS,
+                MisuseAlarms.TRUSTED_GUESSES);
         each("culver_limit_hits_total", "limit", AccountLimit.values());
         each("culver_limit_hits_total", "limit", StorageLimit.values());
         each("culver_limit_hits_total", "limit", MailboxLimit.values());

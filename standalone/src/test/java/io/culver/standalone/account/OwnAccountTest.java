@@ -286,7 +286,8 @@ class OwnAccountTest {
                         LoginAlarm.Kind.LOGIN_AFTER_GUESSES,
                         "198.51.100.1",
                         Optional.empty(),
-                        20),
+                        20,
+                        Optional.empty()),
                 alarm);
     }
 

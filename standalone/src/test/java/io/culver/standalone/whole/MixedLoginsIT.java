@@ -1,5 +1,6 @@
 package io.culver.standalone.whole;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
@@ -47,6 +48,7 @@ class MixedLoginsIT {
 
     private List<Integer> nodes = PORTS.subList(0, 1);
     private int perAddress = 1_000;
+    private String trusted = "";
 
     @AfterEach
     void stop() throws InterruptedException {
@@ -67,6 +69,19 @@ class MixedLoginsIT {
     void aNewFrontEndAtANodeOfTheLastRelease() throws Exception {
         startNode(0, EarlierVersion.last());
         startFrontEnd(CulverProcess::start);
+        assertDelays();
+    }
+
+    @Test
+    void guessesFromATrustedNetworkDelayOnlyTheirUserAtANodeOfTheLastRelease() throws Exception {
+        trusted = "127.0.0.1";
+        perAddress = 1;
+        startNode(0, EarlierVersion.last());
+        startFrontEnd(CulverProcess::start);
+        for (int user = 0; user < 30; user++) {
+            assertTrue(logIn("user" + user, "123456").startsWith(FAILED));
+        }
+        assertEquals(0, sum(DELAYS));
         assertDelays();
     }
 
@@ -205,7 +220,9 @@ class MixedLoginsIT {
                                 CulverProcess.freePort(),
                                 management.getLast());
         String limits =
-                "  limits: {trusted-networks: \"\", login-delay: 100ms, login-delay-max: 100ms,"
+                "  limits: {trusted-networks: \""
+                        + trusted
+                        + "\", login-delay: 100ms, login-delay-max: 100ms,"
                         + " connections-per-minute: 1000, guesses-per-address: %s}\n"
                                 .formatted(perAddress);
         return Files.writeString(

@@ -46,7 +46,8 @@ public record ListLogins(
             LoginAlarm.Kind kind,
             String address,
             Optional<String> country,
-            long guesses) {}
+            long guesses,
+            Optional<Integer> failedUsers) {}
 
     @Override
     public History run(Call<LoginTopic> on) {
@@ -69,7 +70,8 @@ public record ListLogins(
                                         it.kind(),
                                         it.address().getHostAddress(),
                                         it.country(),
-                                        it.guesses()))
+                                        it.guesses(),
+                                        it.failedUsers()))
                         .toList());
     }
 

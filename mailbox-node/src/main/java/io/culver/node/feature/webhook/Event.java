@@ -75,10 +75,15 @@ public record Event(
     /**
      * A login that looks like misuse.
      *
-     * @param guesses failed attempts from unknown networks in the day before
+     * @param guesses failed attempts in the day before
+     * @param failedUsers present if the address had failed for many users: at least for this many
      */
     public record Alarm(
-            LoginAlarm.Kind reason, String address, Optional<String> country, long guesses) {}
+            LoginAlarm.Kind reason,
+            String address,
+            Optional<String> country,
+            long guesses,
+            Optional<Integer> failedUsers) {}
 
     static List<Event> allOf(EventBatch batch) {
         return batch.events().stream()
@@ -122,7 +127,8 @@ public record Event(
                                         it.kind(),
                                         it.address().getHostAddress(),
                                         it.country(),
-                                        it.guesses()))
+                                        it.guesses(),
+                                        it.failedUsers()))
                         : Optional.empty());
     }
 

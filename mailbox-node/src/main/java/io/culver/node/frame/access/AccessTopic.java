@@ -12,6 +12,7 @@ import io.culver.mailbox.round.Round;
 import io.culver.model.AccountId;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
+import io.culver.model.Network;
 import io.culver.model.login.ThrottleLimits;
 import io.culver.node.feature.webhook.WebhookTopic;
 import io.culver.node.frame.api.Commands;
@@ -73,6 +74,7 @@ public record AccessTopic(
             Consents consents,
             AccessTrail trail,
             ThrottleLimits limits,
+            List<Network> trusted,
             ConsoleConfig config) {
         AccountService accounts = core.accounts();
         AccountStore store = accounts.store();
@@ -110,6 +112,7 @@ public record AccessTopic(
                         new PasswordCheck(
                                 accounts.throttle(),
                                 limits,
+                                trusted,
                                 accounts.authenticator(),
                                 accounts.loginHistory()),
                         trail,

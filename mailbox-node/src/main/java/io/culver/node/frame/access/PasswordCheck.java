@@ -8,6 +8,7 @@ import io.culver.accounts.throttle.Throttle;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
+import io.culver.model.Network;
 import io.culver.model.Secret;
 import io.culver.model.login.Credential;
 import io.culver.model.login.Identity;
@@ -31,16 +32,19 @@ public final class PasswordCheck {
 
     private final Throttle throttle;
     private final ThrottleLimits limits;
+    private final List<Network> trusted;
     private final Authenticator authenticator;
     private final LoginHistory history;
 
     PasswordCheck(
             Throttle throttle,
             ThrottleLimits limits,
+            List<Network> trusted,
             Authenticator authenticator,
             LoginHistory history) {
         this.throttle = throttle;
         this.limits = limits;
+        this.trusted = trusted;
         this.authenticator = authenticator;
         this.history = history;
     }
@@ -54,9 +58,13 @@ public final class PasswordCheck {
     public AcceptedLogin check(LoginName user, Secret password, Caller caller) {
         List<LoginBasis> basis = new ArrayList<>(1);
         InetAddress address = address(caller);
-        var attempt = LoginAttempt.of(user.value(), address, password, limits);
+        boolean isTrusted = trusted.stream().anyMatch(it -> it.contains(address));
+        var attempt =
+                LoginAttempt.of(
+                        user.value(), address, password, isTrusted ? limits.trusted() : limits);
         await(attempt);
-        LoginRequest request = request(Credential.password(user, password), address);
+        LoginRequest request =
+                request(Credential.password(user, password), address).throttledAs(attempt);
         try {
             Identity identity =
                     attempt.check(

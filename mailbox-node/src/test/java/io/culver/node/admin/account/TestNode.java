@@ -109,6 +109,7 @@ public final class TestNode implements AutoCloseable {
                         usual.spamFilter(),
                         usual.outside(),
                         limits,
+                        usual.trustedNetworks(),
                         usual.passwordRules(),
                         usual.sieve(),
                         usual.relay(),

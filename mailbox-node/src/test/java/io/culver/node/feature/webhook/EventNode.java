@@ -130,6 +130,7 @@ final class EventNode implements AutoCloseable {
                         _ -> false,
                         AuditTopic.of(service, () -> true).trail(),
                         ThrottleLimits.STANDARD,
+                        List.of(),
                         ConsoleConfig.STANDARD);
         dispatcher =
                 new OperationDispatcher(

@@ -238,7 +238,8 @@ class ListEventsTest {
                         LoginAlarm.Kind.LOGIN_AFTER_GUESSES,
                         "2001:db8:2:0:0:0:0:1",
                         Optional.empty(),
-                        20),
+                        20,
+                        Optional.empty()),
                 alarms.getFirst().alarm().orElseThrow());
         assertEquals(Event.Source.LOGINS, alarms.getFirst().source());
     }

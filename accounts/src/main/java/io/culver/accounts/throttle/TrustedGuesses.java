@@ -1,0 +1,137 @@
+package io.culver.accounts.throttle;
+
+import io.culver.model.HeapShare;
+import io.culver.model.Secret;
+import io.culver.model.login.DelayedLogins;
+import io.culver.model.login.LoginAttempt;
+import io.culver.model.login.LoginAttempt.Outcome;
+import io.culver.model.login.LoginDelay;
+import io.culver.model.login.ThrottleLimits;
+import io.culver.model.time.Clocks;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.OptionalLong;
+
+/**
+ * The wrong passwords for each user from each trusted address. Behind webmail, the user and a
+ * guesser have the same address, so a right login forgives nothing: only time does. Thread-safe.
+ */
+final class TrustedGuesses {
+    /** Wrong passwords that delay nothing. Webmail logs in for each page, and each would wait. */
+    private static final int FREE = 5;
+
+    /** With this many, attempts are rejected: delays alone do not stop a guesser who waits. */
+    private static final int MOST = 10;
+
+    private static final Duration DAY = Duration.ofDays(1);
+
+    /** Each takes up to 1 KiB. */
+    private static final int MAX_PLACES = HeapShare.OF_THIS_PROCESS.entries(2, 1024);
+
+    private static final String ADVICE =
+            "wrong passwords from a trusted network delay this user there; if it is webmail, list it in culver.imap.client-address-from, and let it name its clients";
+
+    private final Clock clock;
+    private final Secret key;
+    private final MisuseAlarms alarms;
+    private final RecentMap<Place, Guesses> places;
+
+    private record Place(String user, String address) {
+        static Place of(LoginAttempt attempt) {
+            return new Place(attempt.user(), attempt.address());
+        }
+    }
+
+    private static final class Guesses {
+        private final TriedPasswords tried = new TriedPasswords();
+        private final LeakyBucket wrong = new LeakyBucket();
+        private ThrottleLimits limits = ThrottleLimits.STANDARD;
+        private OptionalLong reportedAt = OptionalLong.empty();
+
+        int level(long now) {
+            return wrong.level(limits.perUser(), now);
+        }
+
+        /** The same for each password, or it would reveal which ones others have tried. */
+        LoginDelay delay(long now) {
+            int count = level(now) + tried.suspect(now);
+            return count >= MOST
+                    ? LoginDelay.REJECTED
+                    : LoginDelay.of(limits.delayAfter(count - FREE + 1), true);
+        }
+    }
+
+    TrustedGuesses(Clock clock, Secret key, MisuseAlarms alarms) {
+        this.clock = Clocks.monotonic(clock);
+        this.key = key;
+        this.alarms = alarms;
+        this.places = new RecentMap<>(clock, DAY, MAX_PLACES);
+    }
+
+    /** Begins an attempt, which must be ended unless it is rejected. */
+    synchronized LoginDelay begin(LoginAttempt attempt) {
+        long now = clock.millis();
+        Guesses here = guesses(attempt);
+        here.tried.expire(now - DAY.toMillis());
+        LoginDelay delay = here.delay(now);
+        if (!delay.isRejected()) {
+            here.tried.enter(attempt.fingerprint(key), delay.time(), now);
+            places.put(Place.of(attempt), here);
+        }
+        return delay;
+    }
+
+    synchronized void end(LoginAttempt attempt, Outcome outcome) {
+        long now = clock.millis();
+        Guesses here = guesses(attempt);
+        if (here.tried.end(attempt.fingerprint(key), outcome, now)) {
+            here.wrong.add(here.limits.perUser(), now);
+            reportOnceADay(attempt, here, now);
+        }
+        if (here.tried.size() == 0) {
+            places.remove(Place.of(attempt));
+        } else {
+            places.put(Place.of(attempt), here);
+        }
+    }
+
+    private Guesses guesses(LoginAttempt attempt) {
+        Guesses here = places.get(Place.of(attempt)).orElseGet(Guesses::new);
+        here.limits = attempt.limits();
+        return here;
+    }
+
+    private void reportOnceADay(LoginAttempt attempt, Guesses here, long now) {
+        boolean isReported = here.reportedAt.stream().anyMatch(it -> now - it < DAY.toMillis());
+        if (here.level(now) > FREE && !isReported) {
+            here.reportedAt = OptionalLong.of(now);
+            alarms.raise(MisuseAlarms.TRUSTED_GUESSES, attempt.address(), attempt.user(), ADVICE)
+                    .log("Alarm");
+        }
+    }
+
+    /** An entry for each user and address. */
+    synchronized List<DelayedLogins> list() {
+        return places.toMap().entrySet().stream()
+                .map(it -> listed(it.getKey(), it.getValue()))
+                .toList();
+    }
+
+    private DelayedLogins listed(Place place, Guesses here) {
+        long now = clock.millis();
+        LoginDelay delay = here.delay(now);
+        Duration wait =
+                delay.isRejected()
+                        ? here.wrong
+                                .delay(here.limits.perUser(), MOST, now)
+                                .plus(here.limits.maxDelay())
+                        : delay.time();
+        return new DelayedLogins(place.user, here.tried.wrong(), List.of(place.address), 1, wait);
+    }
+
+    /** As {@link FailedLogins#release}. */
+    synchronized boolean release(String name) {
+        return places.removeIf(it -> it.user.equals(name) || it.address.equals(name));
+    }
+}
