@@ -1,5 +1,6 @@
 package io.culver.jmap.login;
 
+import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.LoadingCache;
 import io.culver.http.web.Request;
@@ -7,6 +8,7 @@ import io.culver.imap.base.HttpLogins;
 import io.culver.jmap.core.JmapLimits;
 import io.culver.jmap.core.RequestError;
 import io.culver.mime.Charsets;
+import io.culver.model.Cause;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Secret;
@@ -17,6 +19,7 @@ import java.time.Clock;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -48,6 +51,15 @@ public final class SharedLogins implements AutoCloseable {
     private final LoadingCache<String, Object> turns =
             Caffeine.newBuilder().weakValues().build(_ -> new Object());
 
+    /**
+     * Counts the rejected passwords for a user from an address. Each hides their earlier logins
+     * from there, or a guesser could try any number: all would be rejected but the right one.
+     */
+    private final Cache<String, Long> rejections =
+            Caffeine.newBuilder().maximumSize(JmapLimits.LOGINS).executor(Runnable::run).build();
+
+    private record Password(String user, Secret secret) {}
+
     public SharedLogins(HttpLogins logins, Clock clock, RandomGenerator random) {
         this.logins = logins;
         this.clock = clock;
@@ -74,8 +86,16 @@ public final class SharedLogins implements AutoCloseable {
         if (!header.matches()) {
             throw new RequestError(401, "Send a credential by Basic or Bearer");
         }
+        String address = request.client().getAddress().getHostAddress();
+        Optional<Password> password = passwordIn(header);
+        String place = digest(address + " " + password.map(Password::user).orElse(""));
         String digest =
-                digest(request.client().getAddress().getHostAddress() + " " + header.group());
+                digest(
+                        address
+                                + " "
+                                + password.map(_ -> rejections.getIfPresent(place))
+                                + " "
+                                + header.group());
         SharedLogin login;
         synchronized (turns.get(digest)) {
             login = open.get(digest);
@@ -85,7 +105,7 @@ public final class SharedLogins implements AutoCloseable {
                 }
                 login =
                         new SharedLogin(
-                                admit(header, request),
+                                admit(header, password, place, request),
                                 HexFormat.of().toHexDigits(random.nextInt()),
                                 clock);
                 open.put(digest, login);
@@ -101,7 +121,8 @@ public final class SharedLogins implements AutoCloseable {
         }
     }
 
-    private HttpLogins.Admitted admit(Matcher header, Request request) {
+    private HttpLogins.Admitted admit(
+            Matcher header, Optional<Password> password, String place, Request request) {
         if (open.size() >= JmapLimits.LOGINS) {
             throw new RequestError(503, "This front end has too many logins");
         }
@@ -112,20 +133,15 @@ public final class SharedLogins implements AutoCloseable {
                         request.header("user-agent")
                                 .map(ProgramName::withoutFiller)
                                 .orElse("JMAP"));
-        String value = header.group(2);
         try {
-            if (header.group(1) != null) {
-                return byPassword(value, Base64.getDecoder(), client);
-            }
-            return value.startsWith(PASSWORD_TOKEN)
-                    ? byPassword(
-                            value.substring(PASSWORD_TOKEN.length()),
-                            Base64.getUrlDecoder(),
-                            client)
-                    : logins.byToken(Secret.of(value), client);
+            return password.map(it -> logins.byPassword(it.user, it.secret, client))
+                    .orElseGet(() -> logins.byToken(Secret.of(header.group(2)), client));
         } catch (MailException refusal) {
             if (refusal.error() == MailError.AUTHENTICATION_FAILED) {
                 throw wrong();
+            }
+            if (refusal.has(Cause.TOO_MANY_ATTEMPTS)) {
+                rejections.asMap().merge(place, 1L, Long::sum);
             }
             throw new RequestError(
                     refusal.error() == MailError.LIMIT ? 429 : 503,
@@ -133,8 +149,19 @@ public final class SharedLogins implements AutoCloseable {
         }
     }
 
-    private HttpLogins.Admitted byPassword(
-            String encoded, Base64.Decoder decoder, HttpLogins.Client client) {
+    /** Absent for an access token. */
+    private static Optional<Password> passwordIn(Matcher header) {
+        String value = header.group(2);
+        if (header.group(1) != null) {
+            return Optional.of(decode(value, Base64.getDecoder()));
+        }
+        return value.startsWith(PASSWORD_TOKEN)
+                ? Optional.of(
+                        decode(value.substring(PASSWORD_TOKEN.length()), Base64.getUrlDecoder()))
+                : Optional.empty();
+    }
+
+    private static Password decode(String encoded, Base64.Decoder decoder) {
         String[] parts;
         try {
             parts = new String(decoder.decode(encoded), StandardCharsets.ISO_8859_1).split(":", 2);
@@ -146,7 +173,7 @@ public final class SharedLogins implements AutoCloseable {
         String user =
                 Charsets.decodeStrictly(parts[0].getBytes(StandardCharsets.ISO_8859_1), "UTF-8")
                         .orElse(parts[0]);
-        return logins.byPassword(user, Secret.of(password), client);
+        return new Password(user, Secret.of(password));
     }
 
     private static RequestError wrong() {
