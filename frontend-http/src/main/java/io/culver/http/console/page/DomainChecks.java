@@ -61,7 +61,8 @@ record DomainChecks(Visit visit, Concerns concerns) {
 
     private void alarms() {
         Map<LoginName, Concern.Line> latest = new LinkedHashMap<>();
-        var alarms = concerns.read(new ListAlarms(), "alarms.title");
+        var alarms =
+                concerns.read(new ListAlarms(Optional.empty(), Optional.empty()), "alarms.title");
         for (var it : alarms.map(all -> all.alarms()).orElse(List.of())) {
             String link = Link.to("/safety", "account", it.account());
             latest.putIfAbsent(

@@ -14,9 +14,11 @@ public final class AttentionSections {
     static final Section ALARMS =
             new Section(
                     "alarms @DOMAIN",
-                    "`latest`",
+                    "`latest`; `older-` and a time",
                     "the latest suspicious logins; `DOMAIN` is empty for all domains",
-                    Bound.readByName("1, with 50 alarms"),
+                    new Bound(
+                            "201, with about 50 alarms each",
+                            "a 50th of the alarms that have expired"),
                     Fate.ofDomain(LOCAL, SKIPPED, Erasure.WITH_DOMAIN).onRename("old name"));
 
     public static final List<Section> ALL = List.of(ALARMS);

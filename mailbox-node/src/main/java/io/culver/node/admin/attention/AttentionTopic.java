@@ -5,7 +5,6 @@ import io.culver.accounts.store.DirectoryEntry;
 import io.culver.accounts.store.Registry;
 import io.culver.mailbox.MailboxService;
 import io.culver.mailbox.round.Round;
-import io.culver.model.AccountId;
 import io.culver.model.DomainName;
 import io.culver.model.LoginName;
 import io.culver.model.MailException;
@@ -17,8 +16,6 @@ import io.culver.node.frame.api.Topic;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,7 +23,6 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -42,15 +38,39 @@ public record AttentionTopic(
 
     private static final Logger log = LoggerFactory.getLogger(AttentionTopic.class);
 
-    /** Of each list. */
-    static final int KEPT = 50;
-
     private static final Duration AGE = Duration.ofDays(7);
     private static final Duration PERIOD = Duration.ofSeconds(5);
-    private static final int WAITING = 1_000;
-    private static final String ROW = "latest";
 
-    public record Alarm(Instant time, LoginName account, String accountId, LoginAlarm.Kind kind) {}
+    /** As many as a list keeps. */
+    private static final int WAITING = AlarmList.ROW * AlarmList.OLDER_ROWS;
+
+    /** Alarms that are stored together: they must fit into a row of the registry. */
+    private static final int BATCH = 200;
+
+    /**
+     * A suspicious login.
+     *
+     * @param address of the client; absent if a node of 0.7 has written the list since
+     * @param failedUsers present if the address had failed for many users: at least for this many
+     */
+    public record Alarm(
+            Instant time,
+            LoginName account,
+            String accountId,
+            LoginAlarm.Kind kind,
+            Optional<String> address,
+            Optional<Integer> failedUsers) {
+        private static final long LAST_MILLISECOND = 999_999_999_999_999L;
+
+        /** Identifies it, and sorts the newest first. It names nobody, as names of rows have it. */
+        String position() {
+            return positionAt(time) + "-" + Integer.toHexString(accountId.hashCode()) + "-" + kind;
+        }
+
+        static String positionAt(Instant time) {
+            return Long.toString(LAST_MILLISECOND - time.toEpochMilli());
+        }
+    }
 
     /** Newest first. */
     public record Alarms(List<Alarm> alarms) {}
@@ -65,7 +85,14 @@ public record AttentionTopic(
         core.accounts()
                 .loginHistory()
                 .afterAlarm((user, account, alarm) -> {
-                    var raised = new Alarm(alarm.time(), user, account.toString(), alarm.kind());
+                    var raised =
+                            new Alarm(
+                                    alarm.time(),
+                                    user,
+                                    account.toString(),
+                                    alarm.kind(),
+                                    Optional.of(alarm.address().getHostAddress()),
+                                    alarm.failedUsers());
                     var _ = topic.waiting.offer(raised);
                 });
         core.accounts().domains().watch(topic::leaving);
@@ -78,9 +105,11 @@ public record AttentionTopic(
     }
 
     @Override
-    public void erase(DirectoryEntry account) {
-        remove(Optional.empty(), account.account());
-        remove(domains.domainOf(account.login()), account.account());
+    public synchronized void erase(DirectoryEntry account) {
+        var _ = waiting.removeIf(it -> it.accountId.equals(account.account().toString()));
+        list(Optional.empty()).remove(account.account());
+        domains.domainOf(account.login())
+                .ifPresent(it -> list(Optional.of(it)).remove(account.account()));
     }
 
     /** An erasure knows only the last domain of an account. */
@@ -95,7 +124,7 @@ public record AttentionTopic(
         return isMade -> {
             try {
                 if (isMade) {
-                    remove(from, after.get().account());
+                    list(from).remove(after.get().account());
                 }
             } catch (MailException failure) {
                 log.atDebug()
@@ -105,62 +134,24 @@ public record AttentionTopic(
         };
     }
 
-    private void remove(Optional<DomainName> domain, AccountId account) {
-        Table<Alarms> table = table(domain);
-        table.deleteIfDamaged(ROW);
-        table.update(
-                ROW, row -> row.map(it -> without(it, account)).filter(it -> !it.alarms.isEmpty()));
-    }
-
-    private static Alarms without(Alarms all, AccountId account) {
-        return new Alarms(
-                all.alarms.stream()
-                        .filter(it -> !it.accountId.equals(account.toString()))
-                        .toList());
-    }
-
-    void store() {
-        List<Alarm> all = new ArrayList<>();
-        if (waiting.drainTo(all) > 0) {
-            add(Optional.empty(), all);
-            all.stream()
+    /** Alarms stay in the queue until they are stored, so that a failure loses none. */
+    synchronized void store() {
+        while (!waiting.isEmpty()) {
+            List<Alarm> batch = waiting.stream().limit(BATCH).toList();
+            list(Optional.empty()).add(batch);
+            batch.stream()
                     .collect(Collectors.groupingBy(it -> domains.domainOf(it.account)))
-                    .forEach(this::add);
+                    .forEach((domain, alarms) -> domain.ifPresent(_ -> list(domain).add(alarms)));
+            batch.forEach(_ -> waiting.remove());
         }
-    }
-
-    private void add(Optional<DomainName> domain, List<Alarm> more) {
-        Table<Alarms> table = table(domain);
-        table.deleteIfDamaged(ROW);
-        table.update(ROW, row -> Optional.of(merge(more, row)));
-    }
-
-    private Alarms merge(List<Alarm> more, Optional<Alarms> row) {
-        List<Alarm> stored = row.map(Alarms::alarms).orElse(List.of());
-        return latest(Stream.concat(more.stream(), stored.stream()));
-    }
-
-    Alarms latest(Stream<Alarm> alarms) {
-        Instant since = Clocks.steady(clock).ago(AGE);
-        return new Alarms(
-                alarms.filter(it -> it.time.isAfter(since))
-                        .distinct()
-                        .sorted(Comparator.comparing(Alarm::time).reversed())
-                        .limit(KEPT)
-                        .toList());
     }
 
     /**
      * @param domain absent for all
      */
-    Stream<Alarm> in(Optional<DomainName> domain) {
-        return table(domain).findIfSound(ROW).stream().flatMap(it -> it.alarms.stream());
-    }
-
-    private Table<Alarms> table(Optional<DomainName> domain) {
-        return new Table<>(
-                registry,
-                AttentionSections.ALARMS.at(domain.map(DomainName::value).orElse("")),
-                Alarms.class);
+    AlarmList list(Optional<DomainName> domain) {
+        var section = AttentionSections.ALARMS.at(domain.map(DomainName::value).orElse(""));
+        return new AlarmList(
+                new Table<>(registry, section, Alarms.class), Clocks.steady(clock).ago(AGE));
     }
 }
