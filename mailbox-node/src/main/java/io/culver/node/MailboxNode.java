@@ -208,6 +208,7 @@ public final class MailboxNode implements AutoCloseable {
         events = WebhookTopic.of(core, settings.outside(), walks.accounts());
         history = AuditTopic.of(core, () -> site.site().known().serves());
         AccessSetting.watchAll(history.trail());
+        history.trail().onEvents(events.directory()::accessAdded);
         access =
                 AccessTopic.of(
                         core,

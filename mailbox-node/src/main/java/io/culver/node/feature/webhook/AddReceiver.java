@@ -1,6 +1,9 @@
 package io.culver.node.feature.webhook;
 
 import io.culver.model.DomainName;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
+import io.culver.model.Release;
 import io.culver.model.Secret;
 import io.culver.node.feature.webhook.domain.EventKind;
 import io.culver.node.feature.webhook.domain.EventReceiver;
@@ -38,7 +41,7 @@ public record AddReceiver(
                         option = "--kind",
                         label = "KIND",
                         text =
-                                "Only these kinds: arrived, flagged, copied, moved, deleted, quota, alarm. The kinds account and task are sent only if they are named.")
+                                "Only these kinds: arrived, flagged, copied, moved, deleted, quota, alarm. The kinds account, access and task are sent only if they are named.")
                 List<EventKind> kinds,
         @Argument(option = "--address", label = "URL", text = "Where events are posted.")
                 Optional<ReceiverAddress> address,
@@ -100,6 +103,12 @@ public record AddReceiver(
 
     @Override
     public Added run(Call<WebhookTopic> on) {
+        if (kinds.contains(EventKind.ACCESS)
+                && on.topic().marks().release().isBefore(Release.V0_8)) {
+            throw new MailException(
+                    MailError.CANNOT,
+                    "version 0.7 cannot read events of the kind access: first run 'culver cluster finalize-upgrade'");
+        }
         address.ifPresent(it -> on.topic().webhooks().requireAllowed(it.uri()));
         Set<EventKind> wanted =
                 kinds.isEmpty()

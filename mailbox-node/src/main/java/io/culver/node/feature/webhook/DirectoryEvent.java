@@ -8,12 +8,13 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * An event about an account as a whole, or about a task.
+ * An event about an account as a whole, about its access, or about a task.
  *
  * @param id the same each time that the event is sent
  * @param number counts the events of one receiver; a gap means that some were lost
- * @param kind {@code account} or {@code task}
+ * @param kind {@code account}, {@code access} or {@code task}
  * @param account its name after the change; absent for a task without an account
+ * @param detail the address of a forward, or the name of an app password
  */
 public record DirectoryEvent(
         String id,
@@ -25,7 +26,8 @@ public record DirectoryEvent(
         Optional<String> accountId,
         Optional<LoginName> formerName,
         Optional<Long> task,
-        Optional<String> operation) {
+        Optional<String> operation,
+        Optional<String> detail) {
     /** The names are stored. */
     public enum Change {
         /** Also if it was undeleted, or was renamed into the receiver's domain. */
@@ -38,7 +40,9 @@ public record DirectoryEvent(
         DELETED,
         DONE,
         FAILED,
-        CANCELLED
+        CANCELLED,
+        FORWARD_ADDED,
+        APP_PASSWORD_ADDED
     }
 
     /** What is left of an event that has expired. */
@@ -57,6 +61,7 @@ public record DirectoryEvent(
                 it.accountId,
                 it.formerName,
                 it.task,
-                it.operation);
+                it.operation,
+                it.detail);
     }
 }

@@ -6,10 +6,12 @@ import io.culver.accounts.hosting.DirectoryWatcher;
 import io.culver.accounts.store.AccountDirectory;
 import io.culver.accounts.store.DirectoryEntry;
 import io.culver.mailbox.domain.Skip;
+import io.culver.model.AccountId;
 import io.culver.model.DomainName;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
+import io.culver.model.login.PastNames;
 import io.culver.model.time.Clocks;
 import io.culver.node.feature.webhook.DirectoryEvent.Change;
 import io.culver.node.feature.webhook.domain.EventKind;
@@ -22,12 +24,15 @@ import io.culver.node.frame.api.Journal;
 import io.culver.node.frame.api.RawJson;
 import io.culver.node.frame.api.RecordJson;
 import io.culver.node.frame.api.Table;
+import io.culver.node.frame.audit.AccessEvent;
+import io.culver.node.frame.audit.AccessTrail;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -42,8 +47,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Writes the events of accounts and tasks to a {@link Journal} for each receiver that has chosen
- * them. Each is stored as an intent before its change. Without such a receiver, this reads and
- * writes nothing. Thread-safe.
+ * them. Each is stored as an intent before its change, except those of access. Without such a
+ * receiver, this reads and writes nothing. Thread-safe.
  */
 public final class DirectoryEvents implements DirectoryWatcher {
     private static final Logger log = LoggerFactory.getLogger(DirectoryEvents.class);
@@ -56,6 +61,16 @@ public final class DirectoryEvents implements DirectoryWatcher {
 
     /** After this time, the node that has stored an intent counts as dead. */
     static final Duration ABANDONED = Duration.ofMinutes(2);
+
+    /** The events of one change of access: a script can have thousands of addresses. */
+    static final int PER_CHANGE = 20;
+
+    private static final Map<AccessTrail.Kind, Change> ADDITIONS =
+            Map.of(
+                    AccessTrail.Kind.FORWARD_ADDED,
+                    Change.FORWARD_ADDED,
+                    AccessTrail.Kind.APP_PASSWORD_ADDED,
+                    Change.APP_PASSWORD_ADDED);
 
     private final EventEnvironment node;
     private final Feeds feeds;
@@ -137,7 +152,7 @@ public final class DirectoryEvents implements DirectoryWatcher {
         Change change = change(before, after).orElseThrow();
         Optional<DirectoryEntry> entry = after.or(() -> before);
         return new DirectoryEvent(
-                new UUID(node.random().nextLong(), node.random().nextLong()).toString(),
+                newId(),
                 0,
                 EventKind.ACCOUNT,
                 change,
@@ -145,6 +160,7 @@ public final class DirectoryEvents implements DirectoryWatcher {
                 entry.map(DirectoryEntry::login),
                 entry.map(it -> it.account().toString()),
                 before.filter(_ -> change == Change.RENAMED).map(DirectoryEntry::login),
+                Optional.empty(),
                 Optional.empty(),
                 Optional.empty());
     }
@@ -166,7 +182,7 @@ public final class DirectoryEvents implements DirectoryWatcher {
 
     /** As {@link #changing}, for the end of a task. */
     public Consumer<Boolean> ending(EndingTask task) {
-        String id = new UUID(node.random().nextLong(), node.random().nextLong()).toString();
+        String id = newId();
         return intend(
                 feeds.receivers(
                         EventKind.TASK,
@@ -184,7 +200,56 @@ public final class DirectoryEvents implements DirectoryWatcher {
                                 task.accountId,
                                 Optional.empty(),
                                 Optional.of(task.number),
-                                Optional.of(task.operation)));
+                                Optional.of(task.operation),
+                                Optional.empty()));
+    }
+
+    /**
+     * Reports the new forwards and app passwords among the lines of an audit trail. Does not fail,
+     * as the change is made.
+     */
+    public void accessAdded(AccountId account, List<AccessEvent> lines) {
+        List<AccessEvent> added =
+                lines.stream()
+                        .filter(it -> ADDITIONS.containsKey(it.kind()))
+                        .limit(PER_CHANGE)
+                        .toList();
+        try {
+            if (!added.isEmpty()
+                    && !feeds.receivers(EventKind.ACCESS, node.names().domainsOf(account))
+                            .isEmpty()) {
+                Optional<LoginName> name = node.names().find(account).map(PastNames::current);
+                added.forEach(it -> report(account, name, it));
+            }
+        } catch (MailException failure) {
+            log.atWarn()
+                    .addKeyValue("account", account)
+                    .addKeyValue("reason", failure.getMessage())
+                    .log("New forward or app password is missing from the events of webhooks");
+        }
+    }
+
+    private void report(AccountId account, Optional<LoginName> name, AccessEvent line) {
+        var event =
+                new DirectoryEvent(
+                        newId(),
+                        0,
+                        EventKind.ACCESS,
+                        Objects.requireNonNull(ADDITIONS.get(line.kind())),
+                        now(),
+                        name,
+                        Optional.of(account.toString()),
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        line.detail());
+        Set<DomainName> domains =
+                name.flatMap(node.names()::domainOf).map(Set::of).orElse(Set.of());
+        intend(feeds.receivers(EventKind.ACCESS, domains), _ -> event).accept(true);
+    }
+
+    private String newId() {
+        return new UUID(node.random().nextLong(), node.random().nextLong()).toString();
     }
 
     private Consumer<Boolean> intend(
@@ -246,6 +311,7 @@ public final class DirectoryEvents implements DirectoryWatcher {
                                                 .equals(Optional.of(it.account().toString())));
         return switch (event.change()) {
             case ADDED, RENAMED, ALIASES -> entry.isPresent();
+            case FORWARD_ADDED, APP_PASSWORD_ADDED -> true; // stored after their change
             case DELETED -> entry.isEmpty();
             case DISABLED, ENABLED ->
                     entry.filter(it -> it.isDisabled() == (event.change() == Change.DISABLED))

@@ -20,7 +20,8 @@ import java.util.Optional;
         name = "event directory",
         right = Right.CONTENT,
         reads = true,
-        text = "Lists the events of the kinds account and task that a webhook has, oldest first.")
+        text =
+                "Lists the events of the kinds account, access and task that a webhook has, oldest first.")
 public record ListDirectoryEvents(
         @Argument(text = ReceiverName.TEXT) ReceiverName name,
         @Argument(option = "--domain", text = ReceiverName.DOMAIN) Optional<DomainName> domain,

@@ -17,6 +17,7 @@ import io.culver.node.frame.api.Commands;
 import io.culver.node.frame.api.OutsideAddresses;
 import io.culver.node.frame.api.Topic;
 import io.culver.node.frame.walk.AllAccounts;
+import io.culver.storage.StoreMarks;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -34,7 +35,8 @@ public record WebhookTopic(
         NameRecording naming,
         NameList domains,
         DirectoryEvents directory,
-        DirectoryCalls calls)
+        DirectoryCalls calls,
+        StoreMarks marks)
         implements Topic {
     private static final int SECTIONS_OF_DOMAINS = 32;
 
@@ -98,7 +100,8 @@ public record WebhookTopic(
                         EventSections.DOMAINS::at,
                         SECTIONS_OF_DOMAINS),
                 directory,
-                new DirectoryCalls(environment, directory, receivers, webhooks));
+                new DirectoryCalls(environment, directory, receivers, webhooks),
+                store.marks());
     }
 
     public ReceiverOwners receiverOwners() {

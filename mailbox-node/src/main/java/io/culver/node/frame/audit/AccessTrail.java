@@ -14,6 +14,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -103,6 +104,7 @@ public final class AccessTrail {
             new CopyOnWriteArrayList<>();
     private final List<Predicate<LogReceiver.Decided>> senders = new CopyOnWriteArrayList<>();
     private volatile Predicate<AccountId> isArriving = _ -> false;
+    private volatile BiConsumer<AccountId, List<AccessEvent>> listener = (_, _) -> {};
 
     AccessTrail(TrailRows rows, TrailAuthors authors, BooleanSupplier isPrimary) {
         this.rows = rows;
@@ -121,6 +123,11 @@ public final class AccessTrail {
             Predicate<LogReceiver.Decided> sends) {
         finders.add(finder);
         senders.add(sends);
+    }
+
+    /** Sets what gets the events of each change, too. It must not fail. */
+    public void onEvents(BiConsumer<AccountId, List<AccessEvent>> other) {
+        listener = other;
     }
 
     boolean sendsMail(LogReceiver.Decided step) {
@@ -197,5 +204,6 @@ public final class AccessTrail {
                     .addKeyValue("reason", failure.getMessage())
                     .log("Change of access is missing from the user's history");
         }
+        listener.accept(account, events);
     }
 }

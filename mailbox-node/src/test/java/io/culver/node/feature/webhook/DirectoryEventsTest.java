@@ -1,23 +1,33 @@
 package io.culver.node.feature.webhook;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.accounts.store.DirectoryEntry;
 import io.culver.mailbox.limits.LifeLimits;
 import io.culver.mailbox.owner.OwnerRig;
 import io.culver.mailbox.store.Store;
+import io.culver.model.AccountId;
+import io.culver.model.DomainName;
 import io.culver.model.LoginName;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
+import io.culver.model.Release;
 import io.culver.node.feature.backup.StoreStart;
 import io.culver.node.feature.webhook.domain.EventKind;
 import io.culver.node.feature.webhook.feed.LostEvents;
 import io.culver.node.frame.api.Journal;
+import io.culver.node.frame.audit.AccessEvent;
+import io.culver.node.frame.audit.AccessTrail;
 import io.culver.storage.LostChanges;
 import io.culver.testkit.ManualClock;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Events of accounts across the death of their node. */
@@ -52,6 +62,48 @@ class DirectoryEventsTest {
                             "ADDED bob@example.org",
                             "DELETED ada@example.org"),
                     told(second));
+        }
+    }
+
+    @Test
+    void aDomainGetsTheNewAccessToItsAccountsUpToABound() {
+        try (var node = new EventNode(new OwnerRig(1).store(), new ManualClock())) {
+            AccountId ada = node.add("ada@a.example");
+            AccountId bob = node.add("bob@b.example");
+            node.addFetching("panel", "a.example", EventKind.ACCESS);
+            List<AccessEvent> lines =
+                    IntStream.range(0, 100)
+                            .mapToObj(it ->
+                                    AccessEvent.of(
+                                            AccessTrail.Kind.FORWARD_ADDED, it + "@c.example"))
+                            .toList();
+            node.topic.directory().accessAdded(bob, lines);
+            node.topic.directory().accessAdded(ada, lines);
+
+            var list =
+                    new ListDirectoryEvents(
+                            new ReceiverName("panel"),
+                            Optional.of(new DomainName("a.example")),
+                            Optional.empty(),
+                            Optional.empty(),
+                            Optional.empty());
+            assertEquals(
+                    Collections.nCopies(DirectoryEvents.PER_CHANGE, Optional.of(ada.toString())),
+                    node.run(list).events().stream().map(DirectoryEvent::accountId).toList());
+        }
+    }
+
+    @Test
+    void eventsOfAccessWaitUntilTheUpgradeIsFinalized() {
+        Store store = new OwnerRig(1).store();
+        store.marks().lowerTo(Release.V0_7);
+        try (var node = new EventNode(store, new ManualClock())) {
+            var refusal =
+                    assertThrows(
+                            MailException.class,
+                            () -> node.addFetching("panel", "", EventKind.ACCESS));
+            assertEquals(MailError.CANNOT, refusal.error());
+            assertEquals(List.of(), node.topic.allReceivers());
         }
     }
 

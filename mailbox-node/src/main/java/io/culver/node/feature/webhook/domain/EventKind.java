@@ -23,10 +23,12 @@ public enum EventKind {
      */
     ACCOUNT,
     /** A task has ended. Likewise. */
-    TASK;
+    TASK,
+    /** An account has got a forward or an app password. Likewise. */
+    ACCESS;
 
     /** Whether some of these kinds are in no account's log or login history. */
     public static boolean needJournal(Collection<EventKind> kinds) {
-        return kinds.contains(ACCOUNT) || kinds.contains(TASK);
+        return kinds.contains(ACCOUNT) || kinds.contains(TASK) || kinds.contains(ACCESS);
     }
 }

@@ -57,7 +57,7 @@ public final class EventSections {
             new Section(
                             "journal-pages RECEIVER",
                             "page",
-                            "the journal of events of accounts and tasks",
+                            "the journal of events of accounts, their access, and tasks",
                             new Bound("4,001, as a ring", "a 25th of the events that have expired"),
                             Fate.ofDomain(
                                             SHIPPED,
