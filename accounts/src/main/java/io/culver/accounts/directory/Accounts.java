@@ -53,6 +53,7 @@ public final class Accounts {
     private final List<AccessChange.Listener> listeners = new CopyOnWriteArrayList<>();
     private final List<BiConsumer<DirectoryEntry, Secret>> passwordListeners =
             new CopyOnWriteArrayList<>();
+    private volatile Consumer<DirectoryEntry> beforePassword = _ -> {};
 
     private volatile Consumer<DirectoryEntry> creationListener = _ -> {};
 
@@ -118,6 +119,13 @@ public final class Accounts {
     /** Passes on new passwords that this node sets from now on, each with its account. */
     public void onNewPassword(BiConsumer<DirectoryEntry, Secret> listener) {
         passwordListeners.add(listener);
+    }
+
+    /**
+     * Sets what gets an account before its password is replaced. If it fails, the password stays.
+     */
+    public void beforeNewPassword(Consumer<DirectoryEntry> step) {
+        beforePassword = step;
     }
 
     private void announce(DirectoryEntry entry, Credential credential) {
@@ -273,13 +281,15 @@ public final class Accounts {
 
     /** As {@link #setPassword(LoginName, Secret)}, also by the hash of another system. */
     public void setPassword(LoginName login, Credential given) {
-        if (mail.isMoved(names.entry(login).account())) {
+        DirectoryEntry before = names.entry(login);
+        if (mail.isMoved(before.account())) {
             throw new MailException(
                     MailError.CANNOT,
                     "The account has moved to another installation: change its password there");
         }
         Credential credential = HashSchemes.unwrap(given);
         PasswordHash hash = passwords.hash(credential, Urgency.SINGLE);
+        beforePassword.accept(before);
         announce(names.change(login, entry -> entry.with(hash)), AccessChange.PASSWORD);
         directory.find(login).ifPresent(entry -> announce(entry, credential));
     }

@@ -8,6 +8,7 @@ import io.culver.accounts.password.Passwords;
 import io.culver.accounts.store.AccountStore;
 import io.culver.accounts.store.DirectoryEntry;
 import io.culver.accounts.store.DirectorySlice;
+import io.culver.accounts.store.PasswordHash;
 import io.culver.accounts.store.Registry;
 import io.culver.mailbox.domain.AccountState;
 import io.culver.mailbox.domain.Annotations;
@@ -25,9 +26,15 @@ import io.culver.model.AccountId;
 import io.culver.model.AclEntry;
 import io.culver.model.EmailId;
 import io.culver.model.MailException;
+import io.culver.model.NewAccount;
 import io.culver.model.Secret;
 import io.culver.node.NodeCatalogue;
+import io.culver.node.feature.standby.store.AccessRows;
+import io.culver.node.frame.access.AccessSections;
+import io.culver.node.frame.access.FormerPassword;
+import io.culver.node.frame.access.LoginDemands;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -37,6 +44,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -160,6 +168,8 @@ final class Picture {
         } else if (row.section().equals(KeyRows.CHAIN_SECTION)
                 && row.name().equals(KeyRows.CHAIN)) {
             put("row store encryption", KeyCodec.decodeChain(row.value()));
+        } else if (form.equals(AccessSections.DEMANDS.form())) {
+            addDemands(row);
         } else if (form.startsWith("matter-actions")) {
             // An action is written before its change, so it can be there twice.
             things.put(plain("action " + value), "");
@@ -175,6 +185,29 @@ final class Picture {
                             + " "
                             + row.name(),
                     value.startsWith("{") ? value : "");
+        }
+    }
+
+    /** A password is noted before it is replaced, and the note counts only from then on. */
+    private void addDemands(Registry.Row row) {
+        LoginDemands.Demands demands = AccessRows.demands(Optional.of(row.value()));
+        demands.password().ifPresent(it -> put("row demands " + row.name() + " password", it));
+        demands.signOn().ifPresent(it -> put("row demands " + row.name() + " sign-on", it));
+        List<PasswordHash> present = new ArrayList<>();
+        store.directory()
+                .forEach(it -> {
+                    if (it.account().toString().equals(row.name())) {
+                        present.add(it.hash());
+                    }
+                });
+        for (String password : World.PASSWORDS) {
+            var given = new NewAccount.Credential.Password(Secret.of(password));
+            Predicate<PasswordHash> matches =
+                    it -> world.second.core.accounts().passwords().isSame(it, given);
+            if (demands.former().stream().map(FormerPassword::hash).anyMatch(matches)
+                    && present.stream().noneMatch(matches)) {
+                put("row demands " + row.name() + " former " + password, "");
+            }
         }
     }
 

@@ -95,6 +95,66 @@ class NewPasswordTest {
     }
 
     @Test
+    void aStolenPasswordCannotBeChosenAgain() {
+        String intruders = "the intruder chose this";
+        String temporary = "only for this afternoon";
+        call("account password", "password", intruders, "presentPassword", PASSWORD);
+        call("account password", "password", temporary);
+        call("account demand password", "state", "on");
+
+        for (String stolen : List.of(PASSWORD, intruders)) {
+            assertEquals(
+                    400,
+                    callAs(
+                                    root,
+                                    "account password",
+                                    "password",
+                                    stolen,
+                                    "presentPassword",
+                                    temporary)
+                            .status());
+        }
+        call("account password", "password", NEW, "presentPassword", temporary);
+        var own = new Browser(api);
+        own.post("/login", "name", ada, "password", NEW);
+        assertSays(
+                change(own, own.get("/safety/lock-out"), NEW, PASSWORD),
+                "had that password before");
+        assertFalse(Browser.of(api, ada).isLoggedIn());
+    }
+
+    @Test
+    void newForwardsAndAppPasswordsAreEvents() {
+        api.call(root, "receiver add", "name", "abuse", "kinds", List.of("access")).ok();
+        call("account app-password add", "name", "Stranger");
+        call("account app-password revoke", "name", "Stranger");
+        call("sieve put", "name", "x", "script", "redirect \"fence@b.example\";");
+        call("sieve activate", "name", "x");
+
+        eventually(() -> accessEvents().size() == 2);
+        assertEquals(
+                List.of(
+                        "app_password_added Stranger " + ada,
+                        "forward_added fence@b.example " + ada),
+                accessEvents());
+        api.call(root, "receiver remove", "name", "abuse").ok();
+    }
+
+    private List<String> accessEvents() {
+        return api.call(root, "event directory", "name", "abuse")
+                .ok()
+                .get("events")
+                .valueStream()
+                .map(it ->
+                        String.join(
+                                " ",
+                                it.get("change").asString(),
+                                it.get("detail").asString(),
+                                it.get("account").asString()))
+                .toList();
+    }
+
+    @Test
     void aLockOutLeadsFromThePasswordToTheEndOfAllSessions() {
         call("account app-password add", "name", "Stranger");
         call("account app-password add", "name", "Phone");

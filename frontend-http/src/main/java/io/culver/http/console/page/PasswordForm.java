@@ -5,6 +5,7 @@ import io.culver.http.console.frame.Failure;
 import io.culver.http.console.frame.Form;
 import io.culver.http.console.frame.Visit;
 import io.culver.http.web.Response;
+import io.culver.model.Cause;
 import io.culver.model.MailException;
 import io.culver.model.Secret;
 import io.culver.node.admin.account.ChangeOwnPassword;
@@ -35,6 +36,9 @@ final class PasswordForm {
             visit.run(SetPassword.of(visit.account(), password));
             return visit.done(next, NOTICE);
         } catch (MailException e) {
+            if (e.has(Cause.FORMER_PASSWORD)) {
+                throw Failure.in("new", "security.former").refusal();
+            }
             throw visit.explain(e.error(), String.valueOf(e.getMessage()), "/security/password")
                     .refusal();
         }

@@ -1,10 +1,13 @@
 package io.culver.node.admin.account;
 
 import io.culver.accounts.store.DirectoryEntry;
+import io.culver.accounts.store.PasswordHash;
+import io.culver.model.Cause;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.NewAccount.Credential;
 import io.culver.model.Secret;
+import io.culver.node.frame.access.FormerPassword;
 import io.culver.node.frame.api.Call;
 import java.time.Instant;
 import java.util.Optional;
@@ -39,14 +42,28 @@ record ChosenPassword(
         if (chosen.demanded.isPresent()) {
             chosen.requireOther();
         }
+        chosen.requireNoFormer();
         return chosen;
     }
 
     private void requireOther() {
-        if (on.topic().passwords().isSame(user.hash(), new Credential.Password(password))) {
+        if (matches(user.hash())) {
             throw new MailException(
                     MailError.INVALID, "arguments.password: must differ from the present one");
         }
+    }
+
+    /** The present hash is among the former ones if a change was interrupted. */
+    private void requireNoFormer() {
+        if (on.topic().demands().of(user.account()).former().stream()
+                .map(FormerPassword::hash)
+                .anyMatch(it -> !it.equals(user.hash()) && matches(it))) {
+            throw Cause.FORMER_PASSWORD.refusal();
+        }
+    }
+
+    private boolean matches(PasswordHash hash) {
+        return on.topic().passwords().isSame(hash, new Credential.Password(password));
     }
 
     /** After a crash between the two steps, the user is asked once more. */

@@ -69,7 +69,7 @@ public final class AccessSections {
             new Section(
                     "journal-demands-XYZ",
                     Section.ACCOUNT_ID,
-                    "since when a new password or authentication is demanded",
+                    "since when a new password or authentication is demanded; hashes of former passwords",
                     Bound.readByName("N / 4,096"),
                     Fate.ofAccount(SHIPPED, CARRIED, IGNORED, AS_SETTING, Erasure.WITH_MAIL));
 

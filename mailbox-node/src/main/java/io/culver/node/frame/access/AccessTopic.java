@@ -132,6 +132,7 @@ public record AccessTopic(
         events.receiverOwners().askAt(new OwnerRights(administrators, callers));
         accounts.domains().watch(appointments);
         accounts.accounts().onAccessChange(this::accessChanged);
+        accounts.accounts().beforeNewPassword(demands::retire);
         if (authenticatesAnew()) {
             accounts.authenticator().guardSignOns(demands::checkSignOn);
         }

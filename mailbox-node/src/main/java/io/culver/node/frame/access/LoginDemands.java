@@ -3,12 +3,15 @@ package io.culver.node.frame.access;
 import io.culver.accounts.store.DirectoryEntry;
 import io.culver.accounts.store.Registry;
 import io.culver.model.AccountId;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
 import io.culver.model.Reason;
 import io.culver.model.time.ClockHistory;
 import io.culver.node.frame.api.Table;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
@@ -23,12 +26,19 @@ public record LoginDemands(Registry registry, Clock clock) {
      * @param password when a new password was demanded
      * @param signOn the time before which no authentication at the OpenID provider counts. No login
      *     removes it, as the intruder's session there may outlive the user's next one
+     * @param former the passwords that the user may not choose again, oldest first
      */
-    public record Demands(Optional<Instant> password, Optional<Instant> signOn) {
-        static final Demands NONE = new Demands(Optional.empty(), Optional.empty());
+    public record Demands(
+            Optional<Instant> password, Optional<Instant> signOn, List<FormerPassword> former) {
+        public static final Demands NONE =
+                new Demands(Optional.empty(), Optional.empty(), List.of());
+
+        private Demands withSignOn(Optional<Instant> since) {
+            return new Demands(password, since, former);
+        }
 
         private Demands withPassword(Optional<Instant> since) {
-            return new Demands(since, signOn);
+            return new Demands(since, signOn, former);
         }
     }
 
@@ -53,8 +63,26 @@ public record LoginDemands(Registry registry, Clock clock) {
                 it -> it.withPassword(it.password().filter(time -> !time.equals(demanded))));
     }
 
+    /**
+     * Notes the password that is about to be replaced. Nobody knows whether it was stolen: even the
+     * intruder may be the one who replaces it.
+     */
+    void retire(DirectoryEntry user) {
+        if (!user.hasPassword()) {
+            return;
+        }
+        var retired = new FormerPassword(user.hash().phc(), clock.instant());
+        try {
+            update(
+                    user.account(),
+                    it -> new Demands(it.password(), it.signOn(), retired.addTo(it.former())));
+        } catch (MailException failure) { // a damaged row may hide a demand, so it stays
+            failure.rethrowUnless(MailError.CORRUPTION);
+        }
+    }
+
     public void demandSignOn(AccountId account, boolean isDemanded) {
-        change(account, it -> new Demands(it.password(), nowIf(isDemanded)));
+        change(account, it -> it.withSignOn(nowIf(isDemanded)));
     }
 
     /**
@@ -75,7 +103,7 @@ public record LoginDemands(Registry registry, Clock clock) {
         if (since.isBefore(now.plus(ClockHistory.TOLERANCE))) {
             return since;
         }
-        change(account, it -> new Demands(it.password(), it.signOn().map(_ -> now)));
+        change(account, it -> it.withSignOn(it.signOn().map(_ -> now)));
         return now;
     }
 
@@ -84,13 +112,17 @@ public record LoginDemands(Registry registry, Clock clock) {
     }
 
     private void change(AccountId account, UnaryOperator<Demands> change) {
-        Table<Demands> table = table(account);
-        table.deleteIfDamaged(account.toString());
-        table.update(
-                account.toString(),
-                row ->
-                        Optional.of(change.apply(row.orElse(Demands.NONE)))
-                                .filter(it -> !it.equals(Demands.NONE)));
+        table(account).deleteIfDamaged(account.toString());
+        update(account, change);
+    }
+
+    private void update(AccountId account, UnaryOperator<Demands> change) {
+        table(account)
+                .update(
+                        account.toString(),
+                        row ->
+                                Optional.of(change.apply(row.orElse(Demands.NONE)))
+                                        .filter(it -> !it.equals(Demands.NONE)));
     }
 
     private Table<Demands> table(AccountId account) {

@@ -39,8 +39,7 @@ public final class AccessRows {
     }
 
     public static LoginDemands.Demands demands(Optional<Octets> row) {
-        return read(row, LoginDemands.Demands.class)
-                .orElse(new LoginDemands.Demands(Optional.empty(), Optional.empty()));
+        return read(row, LoginDemands.Demands.class).orElse(LoginDemands.Demands.NONE);
     }
 
     /** The parts in which two rows of this kind differ. */
