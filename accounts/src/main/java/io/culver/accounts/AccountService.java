@@ -143,21 +143,24 @@ public final class AccountService implements AutoCloseable {
                         throttle.users()::position);
         authenticator =
                 new Authenticator(store.directory(), byPassword, scram, external, actingUsers);
-        logins =
-                new LoginHistory(
-                        store,
-                        recording,
-                        clock,
-                        random,
-                        config.countries(),
-                        throttle::failedUsers,
-                        node.meters());
+        logins = history(config, node);
         forNodes =
                 List.of(
                         new AdmissionGrpcService(throttle),
                         new SubmissionGrpcService(throttle, authenticator, logins),
                         directory(node, mail));
         connect(mail);
+    }
+
+    private LoginHistory history(AccountsConfig config, AccountEnvironment node) {
+        return new LoginHistory(
+                store,
+                recording,
+                node.clock(),
+                node.random(),
+                config.countries(),
+                throttle::failedUsers,
+                node.meters());
     }
 
     private ExternalLogins external(IdentitySources identities) {

@@ -209,15 +209,7 @@ public final class MailboxNode implements AutoCloseable {
         history = AuditTopic.of(core, () -> site.site().known().serves());
         AccessSetting.watchAll(history.trail());
         history.trail().onEvents(events.directory()::accessAdded);
-        access =
-                AccessTopic.of(
-                        core,
-                        events,
-                        it -> consent.until(it).isPresent(),
-                        history.trail(),
-                        settings.throttle(),
-                        settings.trustedNetworks(),
-                        settings.console());
+        access = newAccessTopic(consent);
         takeOver = new TakeOverTopic(core, access, events);
         figures = new FiguresTopic(core, process.data(), () -> site.site().known().serves());
         files = FileTopic.of(core);
@@ -293,6 +285,17 @@ public final class MailboxNode implements AutoCloseable {
 
     private DeclaredRows declaredRows() {
         return new DeclaredRows(core.accounts().store().registry(), NodeCatalogue.ALL);
+    }
+
+    private AccessTopic newAccessTopic(SupportConsent consent) {
+        return AccessTopic.of(
+                core,
+                events,
+                it -> consent.until(it).isPresent(),
+                history.trail(),
+                settings.throttle(),
+                settings.trustedNetworks(),
+                settings.console());
     }
 
     private AccountTopic newAccountTopic() {

@@ -70,14 +70,11 @@ record AlarmList(Table<Alarms> rows, Instant since) {
 
     private List<Alarm> merge(String name, List<Alarm> more) {
         rows.deleteIfDamaged(name);
-        return alarmsOf(
-                rows.update(
-                        name,
-                        row ->
-                                asRow(
-                                        current(
-                                                Stream.concat(
-                                                        alarmsOf(row).stream(), more.stream())))));
+        return alarmsOf(rows.update(name, row -> with(row, more)));
+    }
+
+    private Optional<Alarms> with(Optional<Alarms> row, List<Alarm> more) {
+        return asRow(current(Stream.concat(alarmsOf(row).stream(), more.stream())));
     }
 
     /** Removes the alarms of an account. Reads all rows. */
