@@ -66,7 +66,7 @@ public final class ImapFrontend implements AutoCloseable {
         timer = Executors.newSingleThreadScheduledExecutor();
         Counter retries = meters.counter("imap_call_retries_total");
         var backoff = new Backoff(Backoff::park, random, retries::increment);
-        store = new GrpcMailStore(services, opIds, backoff, timer, meters);
+        store = new GrpcMailStore(services, opIds, backoff, timer, clock, meters);
         var hits = new LimitHits(meters);
         var admission = new AdmissionControl(config.admission(), clock, hits);
         var grammar = Grammar.of(Extensions.all(config, store, admission, hits, clock, meters));

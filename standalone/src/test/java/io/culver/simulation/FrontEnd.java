@@ -66,7 +66,15 @@ public final class FrontEnd {
         var meters = new SimpleMeterRegistry();
         var hits = new LimitHits(meters);
         var backoff = new Backoff(scheduler::sleep, scheduler.random(), () -> {});
-        var store = new GrpcMailStore(services, this::newOp, backoff, process.threads(), meters);
+        // Its clock stands, so no grant is renewed.
+        var store =
+                new GrpcMailStore(
+                        services,
+                        this::newOp,
+                        backoff,
+                        process.threads(),
+                        Clock.fixed(Instant.EPOCH, ZoneOffset.UTC),
+                        meters);
 
         var admission = new AdmissionControl(AdmissionConfig.STANDARD, scheduler.clock(), hits);
         Grammar grammar =

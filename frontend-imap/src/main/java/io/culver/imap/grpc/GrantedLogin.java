@@ -7,6 +7,7 @@ import io.culver.model.login.LoginClient;
 import io.culver.model.login.OpenSession;
 import io.culver.model.login.SessionEndReason;
 import io.culver.model.login.SessionFilter;
+import io.culver.model.time.Clocks;
 import io.culver.proto.mailbox.v1.Grant;
 import io.culver.proto.trust.GrantHeader;
 import io.culver.proto.trust.OriginHeader;
@@ -17,7 +18,9 @@ import io.grpc.ClientInterceptor;
 import io.grpc.ForwardingClientCall.SimpleForwardingClientCall;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
+import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -30,8 +33,9 @@ final class GrantedLogin implements ClientInterceptor {
     private final LoginClient client;
     private final long began;
     private final String key;
+    private final Clock clock;
     private volatile byte[] token = {};
-    private volatile long renewal;
+    private volatile Instant renewal = Instant.MIN;
     private volatile ByteString reminder = ByteString.EMPTY;
 
     /** The node that has this login's password in its cache; empty if that is unknown. */
@@ -47,7 +51,14 @@ final class GrantedLogin implements ClientInterceptor {
      * @param key by which it was routed, as the next login of its client will be
      * @param began when it was requested, as {@link System#nanoTime}
      */
-    GrantedLogin(Identity identity, LoginClient client, String key, Grant grant, long began) {
+    GrantedLogin(
+            Identity identity,
+            LoginClient client,
+            String key,
+            Grant grant,
+            long began,
+            Clock clock) {
+        this.clock = Clocks.neverBack(clock);
         this.key = key;
         this.identity = identity;
         this.client = client;
@@ -62,11 +73,12 @@ final class GrantedLogin implements ClientInterceptor {
         if (!grant.getReminder().isEmpty()) {
             reminder = grant.getReminder();
         }
-        renewal = System.nanoTime() + Duration.ofSeconds(grant.getSeconds()).toNanos() / 3;
+        renewal = clock.instant().plus(Duration.ofSeconds(grant.getSeconds()).dividedBy(3));
     }
 
     boolean isDue() {
-        return System.nanoTime() - renewal >= 0 || (remindedNode.isEmpty() && !reminder.isEmpty());
+        return !clock.instant().isBefore(renewal)
+                || (remindedNode.isEmpty() && !reminder.isEmpty());
     }
 
     String key() {

@@ -19,6 +19,7 @@ import io.culver.proto.mailbox.v1.EndAttemptRequest;
 import io.culver.proto.mailbox.v1.LogInRequest;
 import io.culver.proto.mailbox.v1.LogInResponse;
 import io.culver.proto.routing.Nodes;
+import java.time.Clock;
 import java.util.Optional;
 import java.util.function.BiFunction;
 
@@ -26,6 +27,7 @@ import java.util.function.BiFunction;
 final class GrpcLogins {
     private final Nodes nodes;
     private final Calls calls;
+    private final Clock clock;
     private final BiFunction<GrantedLogin, Optional<String>, Account> accounts;
 
     /**
@@ -34,9 +36,11 @@ final class GrpcLogins {
     GrpcLogins(
             Nodes nodes,
             Calls calls,
+            Clock clock,
             BiFunction<GrantedLogin, Optional<String>, Account> accounts) {
         this.nodes = nodes;
         this.calls = calls;
+        this.clock = clock;
         this.accounts = accounts;
     }
 
@@ -103,7 +107,12 @@ final class GrpcLogins {
         Identity identity = LoginCodec.decode(accepted);
         var granted =
                 new GrantedLogin(
-                        identity, login.client(), login.routingKey(), accepted.getGrant(), began);
+                        identity,
+                        login.client(),
+                        login.routingKey(),
+                        accepted.getGrant(),
+                        began,
+                        clock);
         return accounts.apply(
                 granted,
                 response.hasNameForm() ? Optional.of(response.getNameForm()) : Optional.empty());

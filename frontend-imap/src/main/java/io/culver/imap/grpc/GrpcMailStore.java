@@ -19,6 +19,7 @@ import io.culver.proto.routing.Nodes;
 import io.grpc.Channel;
 import io.grpc.ClientInterceptors;
 import io.micrometer.core.instrument.MeterRegistry;
+import java.time.Clock;
 import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Supplier;
@@ -43,6 +44,7 @@ public final class GrpcMailStore implements MailStore, AutoCloseable {
             Supplier<OpId> opIds,
             Backoff backoff,
             ScheduledExecutorService timer,
+            Clock clock,
             MeterRegistry meters) {
         this.nodes = nodes;
         this.calls = new Calls(opIds, backoff);
@@ -50,7 +52,7 @@ public final class GrpcMailStore implements MailStore, AutoCloseable {
                 new GrantedLogins(nodes, timer, FrontendLimits.GRANT_CHECK, this::renewed, meters);
         this.subscriptions = new ChangeSubscriptions(nodes, timer, granted, meters);
 
-        this.logins = new GrpcLogins(nodes, calls, this::join);
+        this.logins = new GrpcLogins(nodes, calls, clock, this::join);
     }
 
     /** Lets the nodes reach this front end before its first login, which they may end at once. */

@@ -28,6 +28,7 @@ import io.grpc.stub.StreamObserver;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -106,7 +107,8 @@ class GrantedLoginsTest {
                 new LoginClient(InetAddress.getLoopbackAddress(), "PLAIN", "", ""),
                 "ada",
                 grant(ByteString.copyFromUtf8(token)),
-                System.nanoTime());
+                System.nanoTime(),
+                Clock.systemUTC());
     }
 
     @RepeatedTest(20) // renewals race the login that is closed
@@ -176,7 +178,8 @@ class GrantedLoginsTest {
                             client,
                             "ada",
                             grant(ByteString.copyFromUtf8("token")),
-                            System.nanoTime());
+                            System.nanoTime(),
+                            Clock.systemUTC());
             logins.begin(login, Integer.toString(i), _ -> {});
         }
         Set<DomainName> own = Set.of(new DomainName("a.example"));
