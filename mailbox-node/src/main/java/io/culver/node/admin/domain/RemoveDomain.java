@@ -6,7 +6,6 @@ import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.node.feature.webhook.domain.EventReceiver;
-import io.culver.node.frame.access.Administrator;
 import io.culver.node.frame.api.Argument;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
@@ -53,7 +52,7 @@ public record RemoveDomain(
         return new Removed(
                 on.topic().domains().remove(domain),
                 own.stream().map(EventReceiver.Name::value).toList(),
-                on.topic().administrators().of(domain).stream().map(Administrator::name).toList(),
+                on.topic().administrators().namesOf(domain),
                 erased);
     }
 

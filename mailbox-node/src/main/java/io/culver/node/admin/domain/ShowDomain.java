@@ -5,7 +5,6 @@ import io.culver.accounts.hosting.ledger.Ledger;
 import io.culver.model.DomainName;
 import io.culver.model.LoginName;
 import io.culver.node.feature.webhook.domain.EventReceiver;
-import io.culver.node.frame.access.Administrator;
 import io.culver.node.frame.api.Argument;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
@@ -45,7 +44,7 @@ public record ShowDomain(@Argument(label = "DOMAIN", text = DomainChange.DOMAIN)
         on.topic().suspended().check(); // another node may have just changed it
         return new Shown(
                 Domain.of(domain, ledger, on),
-                on.topic().administrators().of(domain).stream().map(Administrator::name).toList(),
+                on.topic().administrators().namesOf(domain),
                 on.topic().events().receivers().of(Set.of(domain)).stream()
                         .map(EventReceiver::name)
                         .map(EventReceiver.Name::value)

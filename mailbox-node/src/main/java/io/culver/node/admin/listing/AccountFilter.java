@@ -104,7 +104,7 @@ final class AccountFilter implements AccountWalk.Filter {
         return administrators
                 .of(account)
                 .filter(it -> caller.hasAllDomains() || it.domains().stream().anyMatch(caller::has))
-                .filter(it -> !administrators.hasEnded(it))
+                .filter(it -> !administrators.hasExpired(it))
                 .map(it ->
                         it.support()
                                 ? ListedAccount.Role.SUPPORT

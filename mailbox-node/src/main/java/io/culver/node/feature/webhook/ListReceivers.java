@@ -66,7 +66,7 @@ public record ListReceivers(
                     it.address().map(Object::toString),
                     it.added(),
                     it.isRemoved(),
-                    it.owner().map(EventReceiver.Owner::name),
+                    owners.ownerName(it),
                     isCalled && owners.hasEnded(it),
                     isCalled && owners.isSuspended(it));
         }

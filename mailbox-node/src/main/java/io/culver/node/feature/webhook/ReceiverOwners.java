@@ -3,6 +3,7 @@ package io.culver.node.feature.webhook;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.LoadingCache;
 import io.culver.model.DomainName;
+import io.culver.model.LoginName;
 import io.culver.model.Secret;
 import io.culver.model.time.Clocks;
 import io.culver.node.feature.webhook.domain.EventReceiver;
@@ -24,6 +25,9 @@ public final class ReceiverOwners {
 
         /** Until when the owner may read the mail of a domain, or of all domains. */
         Instant end(EventReceiver.Owner owner, Optional<DomainName> domain);
+
+        /** The name that the owner has now. */
+        LoginName nameOf(EventReceiver.Owner owner);
     }
 
     private record Question(EventReceiver.Owner owner, Optional<DomainName> domain) {}
@@ -65,6 +69,11 @@ public final class ReceiverOwners {
 
     Optional<EventReceiver.Owner> ownerFor(Caller caller) {
         return source.flatMap(it -> it.ownerFor(caller));
+    }
+
+    Optional<LoginName> ownerName(EventReceiver receiver) {
+        return receiver.owner()
+                .map(owner -> source.map(it -> it.nameOf(owner)).orElse(owner.name()));
     }
 
     /** Why the receiver must not be called. Its events wait, as if it had refused them. */

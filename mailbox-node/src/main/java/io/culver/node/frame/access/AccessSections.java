@@ -34,11 +34,7 @@ public final class AccessSections {
                     "the account's role as an administrator or as support",
                     Bound.readByName("all administrators at most"),
                     Fate.ofAccount(
-                            SHIPPED,
-                            DROPPED,
-                            IGNORED,
-                            SKIPPED,
-                            Erasure.byTopic("with the mail; support at the deletion")));
+                            SHIPPED, DROPPED, IGNORED, SKIPPED, Erasure.byTopic("with the mail")));
 
     static final Section ADMINISTRATORS_OF =
             new Section(

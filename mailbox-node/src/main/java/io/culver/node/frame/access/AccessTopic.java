@@ -80,7 +80,7 @@ public record AccessTopic(
         AccountStore store = accounts.store();
         Clock clock = core.node().clock();
         RandomGenerator random = core.node().random();
-        var administrators = new Administrators(store.registry(), clock, random);
+        var administrators = administratorsOf(accounts, clock, random);
         ConsoleLogins logins = loginsOf(core.accounts(), clock, random);
         var links = new LoginLinks(store.registry(), clock, random);
         var demands = new LoginDemands(store.registry(), clock);
@@ -91,7 +91,7 @@ public record AccessTopic(
                         demands,
                         store.directory(),
                         accounts.forms(),
-                        accounts.caches()::isSuspended,
+                        accounts.standings(),
                         config.needsSecondFactor());
         var dismissals = new Dismissals(administrators, logins, events);
         var appointments = new Appointments(administrators, dismissals, accounts.forms());
@@ -143,7 +143,6 @@ public record AccessTopic(
             logins.forget(account.toString());
             links.forget(account);
             if (!copy.isHeld()) {
-                appointments.end(account);
                 // A pack could bring the account's id back with another password.
                 administrators
                         .ofIfSound(account)
@@ -173,6 +172,15 @@ public record AccessTopic(
     /** Whether there is a single sign-on of which a new authentication can be demanded. */
     public boolean authenticatesAnew() {
         return codeFlow.filter(CodeFlow::authenticatesAnew).isPresent();
+    }
+
+    private static Administrators administratorsOf(
+            AccountService accounts, Clock clock, RandomGenerator random) {
+        AccountStore store = accounts.store();
+        var own =
+                new AdministratorAccounts(
+                        store.directory(), accounts.names(), accounts.standings());
+        return new Administrators(store.registry(), own, clock, random);
     }
 
     private static ConsoleLogins loginsOf(

@@ -1,5 +1,6 @@
 package io.culver.node.frame.access;
 
+import io.culver.model.AccountId;
 import io.culver.model.DomainName;
 import io.culver.model.LoginName;
 import io.culver.model.Network;
@@ -10,10 +11,12 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 
 /**
  * An administrator as the registry stores them.
  *
+ * @param name the key of the row; see {@link Administrators#nameOf} for the name to show
  * @param id tells them from an earlier one of this name
  * @param domains empty for all
  * @param account the id of the account with which they log in to the console
@@ -36,7 +39,10 @@ public record Administrator(
         List<Right> chosenRights,
         List<Network> networks,
         Optional<Maker> maker) {
-    /** In the place of the hash, for support that was appointed without a token. */
+    /**
+     * In the place of the hash, for support that was appointed without a token, and after a
+     * revocation.
+     */
     static final String NO_TOKEN = "none";
 
     /** The administrator who has passed rights on. The name finds their row, and the id decides. */
@@ -97,20 +103,8 @@ public record Administrator(
                 other);
     }
 
-    Administrator named(LoginName other) {
-        return new Administrator(
-                other,
-                id,
-                domains,
-                support,
-                readOnly,
-                expires,
-                account,
-                tokenHash,
-                withoutContent,
-                chosenRights,
-                networks,
-                maker);
+    Optional<AccountId> accountId() {
+        return account.map(it -> new AccountId(UUID.fromString(it)));
     }
 
     Administrator withoutAccount() {

@@ -1,5 +1,6 @@
 package io.culver.node.frame.access;
 
+import io.culver.accounts.standing.Standing;
 import io.culver.accounts.store.NameList;
 import io.culver.accounts.store.Registry;
 import io.culver.mailbox.round.Round;
@@ -9,11 +10,13 @@ import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Secret;
+import io.culver.model.time.ClockHistory;
 import io.culver.node.frame.api.ListIndex;
 import io.culver.node.frame.api.Suspension;
 import io.culver.node.frame.api.Table;
 import java.time.Clock;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HexFormat;
@@ -32,13 +35,19 @@ public final class Administrators {
     private final Table<Administrator> rows;
     private final Table<Link> links;
     private final Registry registry;
+    private final AdministratorAccounts accounts;
     private final ListIndex index;
     private final Clock clock;
     private final RandomGenerator random;
     private volatile Suspension suspension = Suspension.NONE;
     private volatile Runnable beforeOfficer = () -> {};
 
-    Administrators(Registry registry, Clock clock, RandomGenerator random) {
+    Administrators(
+            Registry registry,
+            AdministratorAccounts accounts,
+            Clock clock,
+            RandomGenerator random) {
+        this.accounts = accounts;
         this.registry = registry;
         this.index = new ListIndex("administrator-index", registry, this::fillIndex);
         this.rows = new Table<>(registry, AccessSections.ADMINISTRATORS.at(), Administrator.class);
@@ -49,19 +58,20 @@ public final class Administrators {
 
     /** Returns the token. Fails with {@code ALREADY_EXISTS}. */
     Secret add(AddAdministrator wanted, Optional<AccountId> account, Chain maker) {
-        Token token = Token.random(false, wanted.name().value(), random);
+        Token token = Token.random(false, keyFor(wanted.name(), account).value(), random);
         add(wanted, account, maker, token.hash());
         return token.text();
     }
 
     void add(AddAdministrator wanted, Optional<AccountId> account, Chain maker, String tokenHash) {
         requireFuture(wanted.expires());
-        if (find(wanted.name()).isPresent() || account.flatMap(this::of).isPresent()) {
+        LoginName key = keyFor(wanted.name(), account);
+        if (find(key).isPresent() || account.flatMap(this::of).isPresent()) {
             throw exists(wanted.name());
         }
         var added =
                 new Administrator(
-                        wanted.name(),
+                        key,
                         HexFormat.of().toHexDigits(random.nextLong()),
                         wanted.domains(),
                         wanted.support(),
@@ -74,11 +84,55 @@ public final class Administrators {
                         wanted.networks(),
                         maker.asMaker());
         maker.requireMayPassOn(added.rights());
+        if (!tokenHash.equals(Administrator.NO_TOKEN)) {
+            requireGoodStanding(added);
+        }
         if (added.isOfficer()) {
             beforeOfficer.run();
         }
         suspension.exempt(secretOf(added));
         store(added);
+    }
+
+    /**
+     * The name itself, unless the row of a renamed administrator has it. Then the account's id
+     * stands in, in the same domain.
+     */
+    private LoginName keyFor(LoginName name, Optional<AccountId> account) {
+        Optional<LoginName> renamed = find(name).map(this::nameOf).filter(it -> !it.equals(name));
+        if (renamed.isEmpty()) {
+            return name;
+        }
+        if (account.isEmpty()) {
+            throw new MailException(
+                    MailError.ALREADY_EXISTS,
+                    "the administrator %s was added as %s: choose another name"
+                            .formatted(renamed.get(), name));
+        }
+        return new LoginName(
+                account.get() + DomainName.of(name).map(it -> "@" + it.value()).orElse(""));
+    }
+
+    /** A new token would be refused at its first use. */
+    private void requireGoodStanding(Administrator it) {
+        refusalOf(it)
+                .ifPresent(cause -> {
+                    throw new MailException(
+                            MailError.CANNOT, cause + ", so the token would not work");
+                });
+    }
+
+    /** Why the account keeps its administrator from having any rights. */
+    Optional<String> refusalOf(Administrator it) {
+        Optional<String> state =
+                switch (accounts.standingOf(it)) {
+                    case GOOD -> Optional.empty();
+                    case SUSPENDED -> Optional.of("is in a suspended domain");
+                    case LEFT -> Optional.of("is not in the LDAP directory");
+                    case DISABLED -> Optional.of("is disabled");
+                    case DELETED -> Optional.of("is deleted");
+                };
+        return state.map(text -> "the administrator's account " + text);
     }
 
     /** To be called before the node serves. */
@@ -103,7 +157,7 @@ public final class Administrators {
     /**
      * Adds the row with its link and its entries in the index. Fails with {@code ALREADY_EXISTS}.
      */
-    void store(Administrator added) {
+    private void store(Administrator added) {
         LoginName name = added.name();
         added.account().ifPresent(it -> links.put(it, new Link(name)));
         addToIndex(added);
@@ -121,13 +175,17 @@ public final class Administrators {
 
     /**
      * Replaces the token and its end. The caller gets the token, so it must not outlast their
-     * rights. Fails with {@code NO_SUCH_ACCOUNT} or {@code PERMISSION_DENIED}.
+     * rights. Fails with {@code NO_SUCH_ACCOUNT}, {@code CANNOT} or {@code PERMISSION_DENIED}.
      */
     Secret renew(LoginName name, Optional<Instant> expires, Chain caller) {
         requireFuture(expires);
-        Token token = Token.random(false, name.value(), random);
+        Administrator found = named(name).orElseThrow(() -> unknown(name));
+        requireGoodStanding(found);
+        Token token = Token.random(false, found.name().value(), random);
         Administrator stored =
-                rows.update(name.value(), row -> row.map(it -> renewed(it, token, expires, caller)))
+                rows.update(
+                                found.name().value(),
+                                row -> row.map(it -> renewed(it, token, expires, caller)))
                         .orElseThrow(() -> unknown(name));
         suspension.exempt(secretOf(stored));
         return token.text();
@@ -186,10 +244,35 @@ public final class Administrators {
                 row -> row.flatMap(it -> it.id().equals(found.id()) ? change.apply(it) : row));
     }
 
-    /** Leaves no trace of an account. Its administrator keeps the token. */
-    void unlink(AccountId account) {
+    /**
+     * Revokes the token of an account's administrator, if it has one. Its user keeps the rights in
+     * the console.
+     */
+    public void revokeToken(AccountId account) {
         ofIfSound(account)
-                .ifPresent(found -> change(found, it -> Optional.of(it.withoutAccount())));
+                .ifPresent(found -> {
+                    if (!isSuspended(found)) {
+                        suspension.exempt(
+                                secretOf(found.with(Administrator.NO_TOKEN, found.expires())));
+                    }
+                    change(found, it -> Optional.of(it.with(Administrator.NO_TOKEN, it.expires())));
+                });
+    }
+
+    /**
+     * Leaves no trace of an account, and ends its administrator. The row stays, so that what they
+     * have passed on can be taken over.
+     */
+    void unlink(AccountId account) {
+        // A node whose clock is behind must not see them return.
+        Optional<Instant> end =
+                Optional.of(
+                        clock.instant()
+                                .minus(ClockHistory.TOLERANCE)
+                                .truncatedTo(ChronoUnit.SECONDS));
+        Function<Administrator, Optional<Administrator>> ending =
+                it -> Optional.of(it.withoutAccount().with(Administrator.NO_TOKEN, end));
+        ofIfSound(account).ifPresent(found -> change(found, ending));
         links.delete(account.toString());
     }
 
@@ -204,6 +287,31 @@ public final class Administrators {
         return rows.deleteIfDamaged(name.value());
     }
 
+    /**
+     * The administrator whom {@link #nameOf} gives this name, or whose account has it as an alias.
+     */
+    Optional<Administrator> named(LoginName name) {
+        return find(name)
+                .filter(it -> nameOf(it).equals(name))
+                .or(() -> accounts.named(name).flatMap(this::of));
+    }
+
+    /** The name by which people know them: it follows their account. */
+    LoginName nameOf(Administrator it) {
+        return accounts.nameOf(it);
+    }
+
+    /** The same for a maker, also one who was removed. */
+    LoginName nameOf(Administrator.Maker maker) {
+        return rowOf(maker).map(this::nameOf).orElse(maker.name());
+    }
+
+    /** Whether their account is deleted, so that its name may be another person's. */
+    boolean isDeleted(Administrator it) {
+        return accounts.standingOf(it) == Standing.DELETED;
+    }
+
+    /** By the key of the row. */
     public Optional<Administrator> find(LoginName name) {
         return rows.find(name.value());
     }
@@ -244,6 +352,11 @@ public final class Administrators {
                                 .flatMap(it -> rows.findIfSound(it).stream())
                         : rows.stream().map(Map.Entry::getValue);
         return candidates.filter(it -> it.domains().contains(domain)).toList();
+    }
+
+    /** Their present names. Leaves out those whose account is deleted. */
+    public List<LoginName> namesOf(DomainName domain) {
+        return of(domain).stream().filter(it -> !isDeleted(it)).map(this::nameOf).toList();
     }
 
     /** It may have more than these, so their rows decide. */
@@ -298,11 +411,30 @@ public final class Administrators {
         return rows.findIfSound(maker.name().value()).filter(it -> it.id().equals(maker.id()));
     }
 
-    boolean holds(Chain chain) {
-        return clock.instant().isBefore(chain.end());
+    /**
+     * When the rights end. They have ended while the account of any member is not in good standing.
+     */
+    Instant endOf(Chain chain) {
+        boolean areAllGood =
+                chain.members().stream().allMatch(it -> accounts.standingOf(it) == Standing.GOOD);
+        return areAllGood ? chain.end() : Instant.MIN;
     }
 
-    /** Whether they have expired, or one of their makers has expired or was removed. */
+    boolean holds(Chain chain) {
+        return clock.instant().isBefore(endOf(chain));
+    }
+
+    /**
+     * Whether they or a maker have expired, or a maker was removed. Enabling an account does not
+     * undo that.
+     */
+    public boolean hasExpired(Administrator administrator) {
+        return !clock.instant().isBefore(chainOf(administrator).end());
+    }
+
+    /**
+     * Whether they have no rights now: as {@link #hasExpired}, or because of an account's standing.
+     */
     public boolean hasEnded(Administrator administrator) {
         return !holds(chainOf(administrator));
     }

@@ -15,7 +15,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The users who support one domain. An appointment follows its account, and ends when that is
- * deleted or leaves its domain.
+ * erased or leaves its domain.
  */
 public final class Appointments implements DirectoryWatcher {
     private static final Logger log = LoggerFactory.getLogger(Appointments.class);
@@ -37,6 +37,11 @@ public final class Appointments implements DirectoryWatcher {
         administrators
                 .of(user.account())
                 .filter(it -> it.isSupportOf(domain) && administrators.hasEnded(it))
+                .ifPresent(dismissals::remove);
+        // That of a deleted account, which would otherwise keep the name from its next holder.
+        administrators
+                .find(user.login())
+                .filter(it -> it.isSupportOf(domain) && administrators.isDeleted(it))
                 .ifPresent(dismissals::remove);
         var wanted =
                 AddAdministrator.of(user.login(), List.of(domain), true, false, Optional.empty());
@@ -75,24 +80,15 @@ public final class Appointments implements DirectoryWatcher {
 
     private void renamed(DirectoryEntry user) {
         try {
-            of(user.account()).ifPresent(it -> follow(it, user.login()));
+            of(user.account())
+                    .filter(it -> hasLeft(it, user.login(), forms))
+                    .ifPresent(dismissals::remove);
         } catch (MailException failure) {
             log.atWarn()
                     .addKeyValue("account", user.login())
                     .setCause(failure)
                     .log(
-                            "An appointment may not have followed its renamed account; see culver support list");
-        }
-    }
-
-    /** A token contains its holder's name, so a row with a token keeps that name. */
-    private void follow(Administrator appointed, LoginName login) {
-        if (hasLeft(appointed, login, forms)) {
-            dismissals.remove(appointed);
-        } else if (appointed.tokenHash().equals(Administrator.NO_TOKEN)
-                && administrators.find(login).isEmpty()) {
-            administrators.remove(appointed);
-            administrators.store(appointed.named(login));
+                            "The appointment of a renamed account may not have been removed; see culver support list");
         }
     }
 }

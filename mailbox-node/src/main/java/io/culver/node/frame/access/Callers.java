@@ -1,6 +1,8 @@
 package io.culver.node.frame.access;
 
 import io.culver.accounts.directory.NameForms;
+import io.culver.accounts.standing.Standing;
+import io.culver.accounts.standing.Standings;
 import io.culver.accounts.store.AccountDirectory;
 import io.culver.accounts.store.DirectoryEntry;
 import io.culver.model.AccountId;
@@ -28,7 +30,7 @@ public final class Callers {
     private final LoginDemands demands;
     private final AccountDirectory directory;
     private final NameForms forms;
-    private final Predicate<LoginName> isSuspended;
+    private final Standings standings;
 
     /** Whether administrators need a second factor in the console. */
     private final boolean needsFactor;
@@ -39,9 +41,9 @@ public final class Callers {
             LoginDemands demands,
             AccountDirectory directory,
             NameForms forms,
-            Predicate<LoginName> isSuspended,
+            Standings standings,
             boolean needsFactor) {
-        this.isSuspended = isSuspended;
+        this.standings = standings;
         this.forms = forms;
         this.needsFactor = needsFactor;
         this.administrators = administrators;
@@ -122,12 +124,16 @@ public final class Callers {
         }
         Chain chain = administrators.chainOf(it);
         if (!administrators.holds(chain)) {
-            throw Token.refusal("the rights have expired, or have ended with those of their maker");
+            throw Token.refusal(
+                    administrators
+                            .refusalOf(it)
+                            .orElse(
+                                    "the rights have expired, or have ended with those of their maker"));
         }
         if (!chain.admits(client)) {
             throw Token.refusal("the token is not accepted from this address");
         }
-        return of(it);
+        return underPresentName(it);
     }
 
     private Optional<Administrator> administrator(String[] key) {
@@ -137,12 +143,12 @@ public final class Callers {
     private Optional<DirectoryEntry> user(String[] key) {
         return directory
                 .findQuickly(new LoginName(key[2]))
-                .filter(it -> it.account().toString().equals(key[1]) && !it.isDisabled())
-                .filter(it -> !isSuspended(it.login()));
+                .filter(it ->
+                        it.account().toString().equals(key[1]) && standingOf(it) == Standing.GOOD);
     }
 
-    boolean isSuspended(LoginName user) {
-        return isSuspended.test(user);
+    Standing standingOf(DirectoryEntry user) {
+        return standings.of(user);
     }
 
     /** The caller with this {@link Caller#key} and their present rights; empty if they are gone. */
@@ -156,7 +162,7 @@ public final class Callers {
                     administrator(parts)
                             .filter(it ->
                                     !administrators.hasEnded(it) && !administrators.isSuspended(it))
-                            .map(Callers::of);
+                            .map(this::underPresentName);
             case USER -> user(parts).map(it -> of(it.login(), it.account()));
             default -> Optional.empty();
         };
@@ -205,10 +211,19 @@ public final class Callers {
                 || it.account().filter(id -> key.startsWith(USER + " " + id + " ")).isPresent();
     }
 
+    /** For logs and histories, which must not name the next holder of a former name. */
+    private Caller underPresentName(Administrator it) {
+        return of(it, administrators.nameOf(it));
+    }
+
     static Caller of(Administrator it) {
+        return of(it, it.name());
+    }
+
+    private static Caller of(Administrator it, LoginName name) {
         return new Caller(
                 String.join(" ", ADMINISTRATOR, it.id(), it.name().value()),
-                Optional.of(it.name()),
+                Optional.of(name),
                 Optional.empty(),
                 it.rights(),
                 Set.copyOf(it.domains()),
@@ -256,10 +271,12 @@ public final class Callers {
 
     private Person personOf(Administrator it) {
         List<String> marks = new ArrayList<>();
-        forms.of(it.name()).forEach(name -> marks.add("name " + name));
+        forms.of(administrators.nameOf(it)).forEach(name -> marks.add("name " + name));
         it.account().ifPresent(id -> marks.add("account " + id));
         // The account may have got the name after the administrator did.
-        directory.find(it.name()).ifPresent(entry -> marks.add("account " + entry.account()));
+        directory
+                .find(administrators.nameOf(it))
+                .ifPresent(entry -> marks.add("account " + entry.account()));
         return new Person(it.name().value(), it.id(), marks);
     }
 }

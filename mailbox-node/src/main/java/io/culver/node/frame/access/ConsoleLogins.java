@@ -205,7 +205,14 @@ public final class ConsoleLogins {
                 .filter(it -> login.spared().map(it.time()::isAfter).orElse(true))
                 .anyMatch(it ->
                         it.credential().equals(SessionEnd.ALL)
-                                || it.credential().equals(login.credential()));
+                                || it.credential().equals(restsOn(login)));
+    }
+
+    /** The panel that has made a link may have let its user in by the account's password. */
+    private static String restsOn(Login login) {
+        return login.credential().equals(LoginLinks.CREDENTIAL)
+                ? Identity.PASSWORD
+                : login.credential();
     }
 
     boolean isFresh(Login login) {

@@ -75,6 +75,7 @@ public final class Dismissals {
     public List<LoginName> takeAway(DomainName domain) {
         listener.accept(domain);
         List<Administrator> concerned = administrators.of(domain);
+        List<LoginName> names = concerned.stream().map(administrators::nameOf).toList();
         for (Administrator found : concerned) {
             if (found.without(domain).isEmpty()) {
                 remove(found);
@@ -83,7 +84,7 @@ public final class Dismissals {
             }
         }
         administrators.clearIndex(domain);
-        return concerned.stream().map(Administrator::name).toList();
+        return names;
     }
 
     /** Sets what takes further things from the holders of a domain that is erased. */
@@ -91,10 +92,14 @@ public final class Dismissals {
         listener = other;
     }
 
-    /** Separates an erased account from its administrator, who keeps token and receivers. */
+    /**
+     * Separates an erased account from its administrator, who ends, but keeps the receivers for a
+     * successor.
+     */
     void unlink(AccountId account) {
         administrators.ofIfSound(account).ifPresent(this::ownReceiversByToken);
         administrators.unlink(account);
+        events.receiverOwners().readAgain();
     }
 
     /**

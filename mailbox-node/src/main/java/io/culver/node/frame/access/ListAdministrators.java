@@ -33,7 +33,7 @@ public record ListAdministrators(
      * @param domains empty for all
      * @param content whether they may read what mail says
      * @param maker the administrator with whom their rights end
-     * @param ended whether they have expired, or have ended with a maker
+     * @param ended whether they have expired, or have ended with their account or with a maker
      * @param suspended whether they wait for the operator's confirmation after a forced promotion
      * @param officer whether they have the right holds, which version 0.4 could not read in the
      *     list
@@ -53,17 +53,15 @@ public record ListAdministrators(
             boolean suspended,
             boolean officer) {}
 
-    /** In the order of their names. */
+    /** In the order of the names under which they were added. */
     public record Page(List<Listed> administrators, Optional<String> next) {}
 
     @Override
     public Page run(Call<AccessTopic> on) {
-        List<Listed> page =
-                on.topic().administrators().list(after.orElse(""), pageSize()).stream()
-                        .map(it -> shown(it, on.topic().administrators()))
-                        .toList();
+        Administrators all = on.topic().administrators();
+        List<Administrator> page = all.list(after.orElse(""), pageSize());
         return new Page(
-                page,
+                page.stream().map(it -> shown(it, all)).toList(),
                 page.size() < pageSize()
                         ? Optional.empty()
                         : Optional.of(page.getLast().name().value()));
@@ -71,7 +69,7 @@ public record ListAdministrators(
 
     private static Listed shown(Administrator it, Administrators all) {
         return new Listed(
-                it.name(),
+                all.nameOf(it),
                 it.domains(),
                 it.support(),
                 it.readOnly(),
@@ -83,7 +81,7 @@ public record ListAdministrators(
                         .distinct()
                         .toList(),
                 it.networks(),
-                it.maker().map(Administrator.Maker::name),
+                it.maker().map(all::nameOf),
                 all.hasEnded(it),
                 all.isSuspended(it),
                 it.isOfficer());

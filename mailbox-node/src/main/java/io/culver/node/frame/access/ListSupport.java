@@ -10,7 +10,10 @@ import io.culver.node.frame.api.Output;
 import io.culver.node.frame.api.Right;
 import java.util.List;
 
-/** Leaves out those who support other domains, too, and those whose rights have ended. */
+/**
+ * Leaves out those who support other domains, too, those whose rights have expired, and deleted
+ * accounts.
+ */
 @Description(
         name = "support list",
         audit = "list-support",
@@ -24,13 +27,13 @@ public record ListSupport(
 
     @Override
     public Listed run(Call<AccessTopic> on) {
+        Administrators all = on.topic().administrators();
         return new Listed(
-                on.topic().administrators().of(domain).stream()
+                all.of(domain).stream()
                         .filter(it ->
-                                it.isSupportOf(domain)
-                                        && on.topic().access().has(on.caller(), it.name()))
-                        .filter(it -> !on.topic().administrators().hasEnded(it))
-                        .map(Administrator::name)
+                                it.isSupportOf(domain) && !all.hasExpired(it) && !all.isDeleted(it))
+                        .map(all::nameOf)
+                        .filter(it -> on.topic().access().has(on.caller(), it))
                         .toList());
     }
 

@@ -1,5 +1,6 @@
 package io.culver.node.frame.access;
 
+import io.culver.accounts.standing.Standing;
 import io.culver.accounts.store.DirectoryEntry;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
@@ -17,8 +18,12 @@ import io.culver.node.frame.audit.AccessTrail;
 import java.net.URI;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Optional;
 
-/** Fails with {@code CANNOT} for a disabled account, and without {@code culver.console.address}. */
+/**
+ * Fails with {@code CANNOT} for an account that is not in good standing, and without {@code
+ * culver.console.address}.
+ */
 @Description(
         name = "account login-link",
         audit = "make-login-link",
@@ -42,12 +47,7 @@ public record MakeLoginLink(
                         .orElseThrow(() ->
                                 new MailException(
                                         MailError.CANNOT, "culver.console.address is not set"));
-        if (entry.isDisabled()) {
-            throw new MailException(MailError.CANNOT, "the account is disabled");
-        }
-        if (topic.callers().isSuspended(entry.login())) {
-            throw new MailException(MailError.CANNOT, "the domain is suspended");
-        }
+        requireGood(topic.callers().standingOf(entry));
         Instant end =
                 topic.clock().instant().plus(AccessLimits.FRESH).truncatedTo(ChronoUnit.SECONDS);
         Caller maker =
@@ -62,6 +62,19 @@ public record MakeLoginLink(
         return new Made(
                 Secret.of(console.resolve("/login/link?key=" + TextForms.format(token)).toString()),
                 end);
+    }
+
+    private static void requireGood(Standing standing) {
+        Optional<String> refusal =
+                switch (standing) {
+                    case GOOD -> Optional.empty();
+                    case SUSPENDED -> Optional.of("the domain is suspended");
+                    case LEFT -> Optional.of("the user is not in the LDAP directory");
+                    case DISABLED, DELETED -> Optional.of("the account is disabled");
+                };
+        if (refusal.isPresent()) {
+            throw new MailException(MailError.CANNOT, refusal.get());
+        }
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.culver.node.frame.access;
 
 import io.culver.model.DomainName;
+import io.culver.model.LoginName;
 import io.culver.node.feature.webhook.ReceiverOwners;
 import io.culver.node.feature.webhook.domain.EventReceiver;
 import io.culver.node.frame.api.Caller;
@@ -26,8 +27,13 @@ record OwnerRights(Administrators administrators, Callers callers)
     public Instant end(EventReceiver.Owner owner, Optional<DomainName> domain) {
         return callers.behind(owner.key())
                 .filter(it -> readsMail(Callers.of(it), domain))
-                .map(it -> administrators.chainOf(it).end())
+                .map(it -> administrators.endOf(administrators.chainOf(it)))
                 .orElse(Instant.MIN);
+    }
+
+    @Override
+    public LoginName nameOf(EventReceiver.Owner owner) {
+        return callers.behind(owner.key()).map(administrators::nameOf).orElse(owner.name());
     }
 
     private static boolean readsMail(Caller owner, Optional<DomainName> domain) {

@@ -55,7 +55,7 @@ public record RemoveAdministrator(
             return new Removed(List.of());
         }
         Administrator found =
-                administrators.find(name).orElseThrow(() -> Administrators.unknown(name));
+                administrators.named(name).orElseThrow(() -> Administrators.unknown(name));
         Chain caller = on.topic().callers().chainOf(on.caller());
         Administrators.requireIndependent(caller, found);
         if (found.isOfficer() && !on.caller().isOperator() && !caller.isOf(found)) {

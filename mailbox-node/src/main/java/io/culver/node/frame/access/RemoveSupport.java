@@ -39,7 +39,7 @@ public record RemoveSupport(
         Optional<Administrator> found =
                 on.topic()
                         .administrators()
-                        .find(new LoginName(name))
+                        .named(new LoginName(name))
                         .filter(it -> it.isSupportOf(domain));
         if (found.isEmpty() || !on.topic().access().has(on.caller(), found.get().name())) {
             throw new MailException(MailError.NO_SUCH_ACCOUNT, "the domain has no such support");

@@ -46,8 +46,17 @@ class CallersTest {
     private final AccountStore store = MemoryAccountStore.open();
     private final ManualClock clock = new ManualClock();
     private final RandomGenerator random = new SplittableRandom(1);
+    private final Standings standings =
+            new Standings(
+                    store.directory(), new Leavers(IdentitySources.NONE, store, clock), _ -> false);
+    private final LoginsByAccountId names =
+            new LoginsByAccountId(store.registry(), store.directory(), new NameForms(""), clock);
     private final Administrators administrators =
-            new Administrators(store.registry(), clock, random);
+            new Administrators(
+                    store.registry(),
+                    new AdministratorAccounts(store.directory(), names, standings),
+                    clock,
+                    random);
     private final ConsoleLogins logins =
             new ConsoleLogins(
                     store.registry(),
@@ -55,12 +64,8 @@ class CallersTest {
                     new PresentCredentials(
                             store.directory(),
                             new CredentialRepository(store.credentials()),
-                            new LoginsByAccountId(
-                                    store.registry(), store.directory(), new NameForms(""), clock),
-                            new Standings(
-                                    store.directory(),
-                                    new Leavers(IdentitySources.NONE, store, clock),
-                                    _ -> false)),
+                            names,
+                            standings),
                     clock,
                     random);
     private final Callers callers =
@@ -70,7 +75,7 @@ class CallersTest {
                     new LoginDemands(store.registry(), clock),
                     store.directory(),
                     new NameForms(""),
-                    _ -> false,
+                    standings,
                     false);
 
     @Test

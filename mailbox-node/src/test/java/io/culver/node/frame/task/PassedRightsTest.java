@@ -267,9 +267,11 @@ class PassedRightsTest extends TaskFixture {
         rename("samuel@a.example", "samuel@b.example");
         assertEquals(Set.of(), sectionsWith("samuel"));
         call(OPERATOR, "account delete", "'account':'sam@a.example'");
-        assertEquals(Set.of(), sectionsWith(SAM));
+        assertEquals(List.of(), support());
         call(OPERATOR, "account undelete", "'account':'sam@a.example'");
-        assertFalse(supports(SAM));
+        assertTrue(supports(SAM));
+        call(OPERATOR, "account delete", "'account':'sam@a.example','now':true");
+        assertEquals(Set.of(), sectionsWith(SAM));
     }
 
     @Test
@@ -305,7 +307,7 @@ class PassedRightsTest extends TaskFixture {
     }
 
     @Test
-    void anErasedAccountLeavesItsAdministratorOnlyTheToken() {
+    void anErasedAccountEndsItsAdministratorAndLeavesNoId() {
         Caller byToken = add(OPERATOR, SAM, OF_A);
         Caller sam = node.user(SAM);
         String id = sam.account().orElseThrow().toString();
@@ -325,7 +327,7 @@ class PassedRightsTest extends TaskFixture {
 
         call(OPERATOR, "account delete", "'account':'sam@a.example','now':true");
         assertEquals(Set.of(), sectionsWith(id));
-        assertTrue(holds(byToken));
+        assertFalse(holds(byToken));
         assertFalse(supports(SAM));
     }
 
