@@ -100,6 +100,7 @@ public record JmapTopic(
                                 registry,
                                 core.secrets(),
                                 core.accounts().forms(),
+                                core.accounts().presentCredentials(),
                                 core.mail().owners(),
                                 core.copy(),
                                 trail),

@@ -1,6 +1,7 @@
 package io.culver.node.feature.jmap.push;
 
 import io.culver.accounts.directory.NameForms;
+import io.culver.accounts.session.PresentCredentials;
 import io.culver.accounts.store.Registry;
 import io.culver.mailbox.NodeEnvironment;
 import io.culver.mailbox.owner.AccountOwners;
@@ -14,6 +15,7 @@ public record PushEnvironment(
         Registry registry,
         StoredSecrets secrets,
         NameForms forms,
+        PresentCredentials credentials,
         AccountOwners owners,
         StoreCopy copy,
         AccessTrail trail) {}

@@ -128,13 +128,22 @@ public final class PushSubscriptions {
     }
 
     /**
-     * The subscriptions that get pushes: none in a copy of the store. Reads each time, as another
-     * node may have destroyed some.
+     * The subscriptions that get pushes: none in a copy of the store, and none while the account is
+     * not in good standing. Reads each time, as another node may have destroyed some.
      */
     List<StoredPush> active(AccountId account) {
-        return environment.copy().isHeld()
-                ? List.of()
-                : unexpired(account).stream().filter(StoredPush::isVerified).toList();
+        if (environment.copy().isHeld()) {
+            return List.of();
+        }
+        List<StoredPush> verified =
+                unexpired(account).stream().filter(StoredPush::isVerified).toList();
+        boolean isLockedOut =
+                verified.stream()
+                        .flatMap(it -> it.user().stream())
+                        .findFirst()
+                        .filter(name -> !environment.credentials().find(account, name).mayLogIn())
+                        .isPresent();
+        return isLockedOut ? List.of() : verified;
     }
 
     /** Stores the account's login name in its subscriptions, and returns them. */

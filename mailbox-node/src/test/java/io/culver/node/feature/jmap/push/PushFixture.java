@@ -73,6 +73,7 @@ abstract class PushFixture {
                         registry,
                         core.secrets(),
                         core.accounts().forms(),
+                        core.accounts().presentCredentials(),
                         core.mail().owners(),
                         core.copy(),
                         node.node.history().trail()),
