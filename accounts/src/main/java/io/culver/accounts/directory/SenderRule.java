@@ -17,14 +17,14 @@ import java.util.function.Function;
 public final class SenderRule {
     private final Recipients recipients;
 
-    private volatile Function<AccountId, List<DirectoryEntry>> delegates = _ -> List.of();
+    private volatile Function<Recipient, List<DirectoryEntry>> delegates = _ -> List.of();
 
     SenderRule(Recipients recipients) {
         this.recipients = recipients;
     }
 
     /** Sets what finds the users whom an account lets send under its addresses. */
-    public void delegateBy(Function<AccountId, List<DirectoryEntry>> finder) {
+    public void delegateBy(Function<Recipient, List<DirectoryEntry>> finder) {
         delegates = finder;
     }
 
@@ -40,7 +40,7 @@ public final class SenderRule {
         if (recipients.entryOf(holder).filter(this::maySend).isPresent()) {
             all.put(holder.account(), holder.user());
         }
-        for (DirectoryEntry it : delegates.apply(holder.account())) {
+        for (DirectoryEntry it : delegates.apply(holder)) {
             if (maySend(it)) {
                 all.put(it.account(), it.login());
             }

@@ -130,7 +130,9 @@ final class PausedAccountsCommand implements Callable<Integer> {
             // At 0.7, nothing is confirmed.
             return ConfirmAccount.Paused.of(
                     new PausedFilters(scripts(client, account), _ -> true),
-                    shares(client, account));
+                    shares(client, account),
+                    client.run(new ListShares(account, Optional.empty(), Optional.empty()))
+                            .senders());
         }
     }
 

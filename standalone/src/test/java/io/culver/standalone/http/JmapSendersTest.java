@@ -81,6 +81,7 @@ class JmapSendersTest extends SendingFixture {
         assertEquals("", bob.update("Identity", identity(), "name: 'Team'"));
         JmapUser robert = rename(bob, "r" + bob.name());
         String team = rename(ada, "t" + ada.name()).name();
+        api.call(root, "account shared", "account", team, "setting", "on").ok();
         api.call(root, "account disable", "account", team).ok();
         assertEquals("forbiddenFrom", sendAs(addNamed(bob.name()), team));
         assertEquals("", sendAs(robert, team));

@@ -30,7 +30,8 @@ import java.util.Optional;
         byLink = true,
         text = {
             "Lets another user send under the addresses of an account.",
-            "This holds for JMAP and for Postfix' table senders. mailbox shares lists these users."
+            "This holds for JMAP and for Postfix' table senders. mailbox shares lists these users.",
+            "Disabling the account pauses the right. To let it work meanwhile, give it again, or run account confirm."
         })
 public record ChangeSender(
         @Argument(label = "NAME", text = "The account's login name.") LoginName account,
@@ -63,6 +64,11 @@ public record ChangeSender(
             on.topic().ownPassword().require(on.caller(), owner, presentPassword);
             requireOtherUser(on, owner.account());
             on.topic().delegates().add(owner, user.name());
+            if (!on.caller().owns(owner.account())) {
+                on.directory()
+                        .find(user.name())
+                        .ifPresent(it -> on.topic().unpaused().confirm(owner, it.account()));
+            }
             record(on, owner, AccessTrail.Kind.SENDER_ADDED);
         } else if (on.topic().delegates().remove(owner.account(), user.name())) {
             record(on, owner, AccessTrail.Kind.SENDER_REMOVED);

@@ -10,6 +10,7 @@ import io.culver.mailbox.standing.Pauses;
 import io.culver.model.AccountId;
 import io.culver.node.admin.sender.Delegates;
 import io.culver.node.admin.sender.SendingRights;
+import io.culver.node.admin.sender.UnpausedDelegates;
 import io.culver.node.frame.access.Access;
 import io.culver.node.frame.access.AccessTopic;
 import io.culver.node.frame.access.OwnPassword;
@@ -28,6 +29,7 @@ public record MailboxTopic(
         OwnPassword ownPassword,
         GivenShares given,
         Delegates delegates,
+        UnpausedDelegates unpaused,
         AccessTrail trail)
         implements Topic {
     public static final Commands<MailboxTopic> COMMANDS =
@@ -50,7 +52,8 @@ public record MailboxTopic(
 
     public static MailboxTopic of(MailboxService core, AccessTopic access, AccessTrail trail) {
         SendingRights senders = sendingRights(core.accounts());
-        senders.rule().delegateBy(senders.delegates()::users);
+        UnpausedDelegates unpaused = unpausedDelegates(core);
+        senders.rule().delegateBy(unpaused::of);
         return new MailboxTopic(
                 core.mail().owners(),
                 core.mail().identifiers(),
@@ -59,6 +62,7 @@ public record MailboxTopic(
                 access.ownPassword(),
                 givenShares(core),
                 senders.delegates(),
+                unpaused,
                 trail);
     }
 
@@ -70,6 +74,14 @@ public record MailboxTopic(
                 accounts.appPasswords(),
                 accounts.recipients().senderRule(),
                 new Delegates(store.registry(), store.directory(), accounts.names()));
+    }
+
+    public static UnpausedDelegates unpausedDelegates(MailboxService core) {
+        return new UnpausedDelegates(
+                sendingRights(core.accounts()).delegates(),
+                core.accounts().standings(),
+                core.mail().pauses(),
+                core.mail().owners());
     }
 
     public static GivenShares givenShares(MailboxService core) {

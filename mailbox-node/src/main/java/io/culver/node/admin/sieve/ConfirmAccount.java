@@ -9,6 +9,7 @@ import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.MailboxName;
 import io.culver.model.sieve.UserScripts;
+import io.culver.node.admin.sender.UnpausedDelegates;
 import io.culver.node.frame.api.Argument;
 import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Call;
@@ -50,15 +51,22 @@ public record ConfirmAccount(
      * @param replies whether a vacation reply is among it
      * @param rejections whether a script that rejects mail is
      * @param shares the mailboxes with paused shares
+     * @param senders the users whose right to send as the account is paused; it counts as a share
      */
     public record Paused(
-            List<String> forwards, boolean replies, boolean rejections, List<MailboxName> shares) {
-        public static Paused of(PausedFilters filters, List<MailboxName> shares) {
+            List<String> forwards,
+            boolean replies,
+            boolean rejections,
+            List<MailboxName> shares,
+            List<LoginName> senders) {
+        public static Paused of(
+                PausedFilters filters, List<MailboxName> shares, List<LoginName> senders) {
             return new Paused(
                     filters.forwards().stream().limit(FilterLimits.RULES).toList(),
                     filters.replies(),
                     filters.rejects(),
-                    shares.stream().distinct().toList());
+                    shares.stream().distinct().toList(),
+                    senders);
         }
 
         /** For people; empty if nothing is paused. */
@@ -73,6 +81,7 @@ public record ConfirmAccount(
                 phrases.add("rejections");
             }
             shares.forEach(it -> phrases.add("shares of " + it));
+            senders.forEach(it -> phrases.add("right to send of " + it));
             return phrases;
         }
     }
@@ -93,12 +102,20 @@ public record ConfirmAccount(
         List<PausedShare> shares = takes(Part.SHARES) ? pause.shares() : List.of();
         List<Confirmable> all = new ArrayList<>(filters.all());
         shares.forEach(it -> all.add(it.confirmable()));
+        List<DirectoryEntry> senders =
+                takes(Part.SHARES)
+                        ? on.topic().delegates().others(user.account(), pause)
+                        : List.of();
+        senders.forEach(it -> all.add(UnpausedDelegates.rightOf(it.account())));
         if (!preview && !on.topic().pauses().confirm(user, all)) {
             throw new MailException(
                     MailError.CANNOT,
                     "nothing is paused: the account is in use, or is marked as shared");
         }
-        return Paused.of(filters, shares.stream().map(it -> it.mailbox().name()).toList());
+        return Paused.of(
+                filters,
+                shares.stream().map(it -> it.mailbox().name()).toList(),
+                senders.stream().map(DirectoryEntry::login).toList());
     }
 
     private boolean takes(Part part) {

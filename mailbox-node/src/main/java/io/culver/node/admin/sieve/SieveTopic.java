@@ -6,6 +6,8 @@ import io.culver.mailbox.MailboxService;
 import io.culver.mailbox.contents.StoredGlobalScripts;
 import io.culver.mailbox.owner.AccountOwners;
 import io.culver.mailbox.standing.Pauses;
+import io.culver.node.admin.mailbox.MailboxTopic;
+import io.culver.node.admin.sender.UnpausedDelegates;
 import io.culver.node.frame.access.AccessTopic;
 import io.culver.node.frame.access.OwnPassword;
 import io.culver.node.frame.api.Commands;
@@ -25,7 +27,8 @@ public record SieveTopic(
         SieveLanguage language,
         SenderRule senders,
         RelaySetting relay,
-        Pauses pauses)
+        Pauses pauses,
+        UnpausedDelegates delegates)
         implements Topic {
     public static final Commands<SieveTopic> COMMANDS =
             new Commands<>(
@@ -76,6 +79,7 @@ public record SieveTopic(
                 language,
                 core.accounts().recipients().senderRule(),
                 relay,
-                core.mail().pauses());
+                core.mail().pauses(),
+                MailboxTopic.unpausedDelegates(core));
     }
 }
