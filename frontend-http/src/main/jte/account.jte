@@ -94,6 +94,7 @@
                         @template.part.input(v, name = "new", label = "security.new", type = "password", required = true, autocomplete = "new-password")
                         @template.part.input(v, name = "repeated", label = "security.repeated", type = "password", required = true,
                             autocomplete = "new-password")
+                        <p>${t.text("security.revokes")}</p>
                         <button class="btn btn-outline-primary">${t.text("security.change")}</button>
                     </form>
                 @endif

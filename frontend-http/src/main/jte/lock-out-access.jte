@@ -30,10 +30,13 @@
                     </li>
                 @endfor
             </ul>
+            @if(v.isOwn() && found.all().stream().anyMatch(Revocable::needsProof))
+                <div class="card-body narrow">@template.part.proof(v, label = "lock-out.proof", required = false)</div>
+            @endif
         `)
         @template.part.card(v, "lock-out.sessions", content = @`
             <div class="card-body">
-                <p>${t.text("lock-out.disconnects")}</p>
+                <p>${t.text("lock-out.disconnects")} ${t.text("lock-out.revokes")}</p>
                 @if(v.look().singleSignOn())@template.part.provider(v, demands)@endif
                 <button class="btn btn-primary">${t.text(found.all().isEmpty() ? "lock-out.end" : "lock-out.finish")}</button>
             </div>

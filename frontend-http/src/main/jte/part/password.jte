@@ -13,5 +13,6 @@
     @template.part.input(v, name = "new", label = "security.new", type = "password", required = true, autocomplete = "new-password")
     @template.part.input(v, name = "repeated", label = "security.repeated", type = "password", required = true,
         autocomplete = "new-password")
+    @if(!v.isOwn())<p>${v.words().text("security.revokes")}</p>@endif
     <button class="btn btn-primary">${v.words().text("security.change")}</button>
 </form>

@@ -99,13 +99,22 @@ public final class AppPasswords {
             throw new MailException(
                     MailError.CANNOT, "The account has no app password of this name");
         }
-        for (String id : ids) {
-            onRevocation.accept(account, id);
-            if (credentials.delete(account, id)) {
-                credentials.announce(account, CredentialChange.APP_PASSWORD_REVOKED, name);
-            }
-            onRevocation.accept(account, id); // for logins since the first call
+        ids.forEach(id -> revoke(account, id, name));
+    }
+
+    /** Revokes all app passwords of an account, and returns their number. */
+    public int revokeAll(AccountId account) {
+        List<AppPassword> all = list(account);
+        all.forEach(it -> revoke(account, it.id(), it.terms().name()));
+        return all.size();
+    }
+
+    private void revoke(AccountId account, String id, String name) {
+        onRevocation.accept(account, id);
+        if (credentials.delete(account, id)) {
+            credentials.announce(account, CredentialChange.APP_PASSWORD_REVOKED, name);
         }
+        onRevocation.accept(account, id); // for logins since the first call
     }
 
     /**

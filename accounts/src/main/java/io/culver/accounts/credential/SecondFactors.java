@@ -151,6 +151,15 @@ public final class SecondFactors {
         return codes.stream().map(Secret::of).toList();
     }
 
+    /** Deletes the recovery codes, if there are any. One-time codes go on working. */
+    public void revokeRecoveryCodes(AccountId account) {
+        var _ =
+                change(
+                        account,
+                        factor -> !factor.recoveryCodes().isEmpty(),
+                        factor -> new SecondFactor(factor.seed(), factor.lastStep(), List.of()));
+    }
+
     public int unusedRecoveryCodes(AccountId account) {
         return find(credentials.list(account)).map(it -> it.recoveryCodes().size()).orElse(0);
     }

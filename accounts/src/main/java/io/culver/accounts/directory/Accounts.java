@@ -281,6 +281,11 @@ public final class Accounts {
 
     /** As {@link #setPassword(LoginName, Secret)}, also by the hash of another system. */
     public void setPassword(LoginName login, Credential given) {
+        setPassword(login, given, () -> {});
+    }
+
+    /** The same with a step that runs once the password is accepted, and before it is stored. */
+    public void setPassword(LoginName login, Credential given, Runnable first) {
         DirectoryEntry before = names.entry(login);
         if (mail.isMoved(before.account())) {
             throw new MailException(
@@ -290,6 +295,7 @@ public final class Accounts {
         Credential credential = HashSchemes.unwrap(given);
         PasswordHash hash = passwords.hash(credential, Urgency.SINGLE);
         beforePassword.accept(before);
+        first.run();
         announce(names.change(login, entry -> entry.with(hash)), AccessChange.PASSWORD);
         directory.find(login).ifPresent(entry -> announce(entry, credential));
     }

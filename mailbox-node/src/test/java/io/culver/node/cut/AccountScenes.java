@@ -44,8 +44,14 @@ final class AccountScenes {
                 Scene.of("account enable {account:$ada}")
                         .after("account disable {account:$ada}")
                         .then("account disable {account:$ada}"),
+                Scene.of("account password {account:$ada, password:$new, keepCredentials:true}")
+                        .then(
+                                "account password {account:$ada, password:$last, keepCredentials:true}"),
                 Scene.of("account password {account:$ada, password:$new}")
-                        .then("account password {account:$ada, password:$last}"),
+                        .then("account password {account:$ada, password:$last}")
+                        .gradually(
+                                "ADA credential phone|session by app password",
+                                "App passwords end first, as the caller has asked."),
                 new Scene("erasure", World::sweep)
                         .after("account delete {account:$ada}")
                         .after((world, _) -> world.clock.advance(Duration.ofDays(20)))

@@ -50,7 +50,8 @@ class LostSessionEndsTest extends WorldFixture {
         Octets renewed = renew(token).orElseThrow();
         dieAt(
                 "GrantRecords.add",
-                "account password {account:%s, password:$new}".formatted(account));
+                "account password {account:%s, password:$new, keepCredentials:true}"
+                        .formatted(account));
         assertEquals(Optional.empty(), renew(renewed));
     }
 

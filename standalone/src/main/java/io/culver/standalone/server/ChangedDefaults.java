@@ -39,6 +39,10 @@ public final class ChangedDefaults {
             if (isAll || role == Role.MAILBOX) {
                 notes.addAll(ofIdentities(settings));
             }
+            if ((isAll || role == Role.FRONTEND_HTTP) && settings.http().enabled()) {
+                notes.add(
+                        "administrators lose their rights with their account, and a reset of a password revokes app passwords; check 'administrator list', and let panels send keepCredentials for routine changes");
+            }
             int clients = handles.clients().size();
             if ((isAll || role == Role.FRONTEND_IMAP) && clients < FrontendLimits.CONNECTIONS) {
                 notes.add(

@@ -73,6 +73,14 @@ class ChangedDefaultsTest {
         assertEquals(List.of(), ChangedDefaults.of(Map.of("culver.role", "lmtp"), false, PLENTY));
     }
 
+    @Test
+    void namesAdministratorsAndResetsWhereHttpIsServed() {
+        assertNames(
+                "keepCredentials",
+                ChangedDefaults.of(
+                        Map.of("culver.http.enabled", true, DOCUMENTS, false), false, PLENTY));
+    }
+
     private static void assertNames(String text, List<String> notes) {
         assertEquals(1, notes.size(), notes::toString);
         assertTrue(notes.getFirst().contains(text), notes::toString);

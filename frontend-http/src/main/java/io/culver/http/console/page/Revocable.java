@@ -7,7 +7,9 @@ import io.culver.http.console.text.Words;
 import io.culver.model.LoginName;
 import io.culver.node.admin.account.ShowAccount;
 import io.culver.node.admin.login.ListAppPasswords;
+import io.culver.node.admin.login.RemoveSecondFactor;
 import io.culver.node.admin.login.RevokeAppPassword;
+import io.culver.node.admin.login.ShowSecondFactor;
 import io.culver.node.admin.mailbox.ChangeSender;
 import io.culver.node.admin.mailbox.KeyedRight;
 import io.culver.node.admin.mailbox.ListShares;
@@ -53,7 +55,10 @@ public record Revocable(String id, Content text, Operation<?, ?> revocation, boo
     static Found in(Visit visit) {
         if (!visit.may(ListShares.class)
                 || visit.run(new ShowAccount(visit.account())).storage().isEmpty()) {
-            return new Found(appPasswords(visit), false);
+            return new Found(
+                    Stream.concat(appPasswords(visit).stream(), secondFactor(visit).stream())
+                            .toList(),
+                    false);
         }
         ListShares.Listed listed = shares(visit);
         return new Found(
@@ -82,6 +87,8 @@ public record Revocable(String id, Content text, Operation<?, ?> revocation, boo
                     Stream.concat(byId, listed.senders().stream().map(it -> sender(visit, it)));
             case SHARE -> Stream.concat(byId, sharesByName(listed).map(it -> share(visit, it)));
             case SUPPORT_CONSENT -> consent(visit).stream();
+            case SECOND_FACTOR -> secondFactor(visit).stream();
+            case DELEGATION -> Delegations.of(visit).stream();
         };
     }
 
@@ -112,6 +119,25 @@ public record Revocable(String id, Content text, Operation<?, ?> revocation, boo
                 .until()
                 .map(it -> visit.words().say("consent.given", it))
                 .map(text -> new Revocable("consent", text, withdrawal, visit.isOwn()));
+    }
+
+    /** Only the user's own needs their password, which the form then has. */
+    private static Optional<Revocable> secondFactor(Visit visit) {
+        if (!visit.run(new ShowSecondFactor(visit.account())).codes()) {
+            return Optional.empty();
+        }
+        var removal = new RemoveSecondFactor(visit.account(), visit.form().proof());
+        return Optional.of(
+                new Revocable(
+                        "second-factor",
+                        visit.words().say("lock-out.second-factor"),
+                        removal,
+                        visit.may(RemoveSecondFactor.class)));
+    }
+
+    /** Whether the user must give their password for it. */
+    public boolean needsProof() {
+        return revocation instanceof RemoveSecondFactor;
     }
 
     /** The text by which a screen reader distinguishes its button from the others. */

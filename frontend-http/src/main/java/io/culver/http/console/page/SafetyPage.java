@@ -145,12 +145,12 @@ final class SafetyPage {
 
     /**
      * The page has rows of its own for app passwords, for filters that forward or discard, and for
-     * the consent.
+     * the consent. The second factor, administrators and webhooks have pages of their own.
      */
     private static Stream<Revocable> rows(
             AccessSetting kind, Visit visit, ListShares.Listed shares) {
         return switch (kind) {
-            case APP_PASSWORD, SUPPORT_CONSENT -> Stream.empty();
+            case APP_PASSWORD, SUPPORT_CONSENT, SECOND_FACTOR, DELEGATION -> Stream.empty();
             case FILTER ->
                     visit.may(ListRules.class) ? Revocable.absence(visit).stream() : Stream.empty();
             case IDENTITY, SENDER, SHARE -> Revocable.of(kind, visit, shares);

@@ -2,6 +2,7 @@ package io.culver.node.admin.account;
 
 import io.culver.accounts.password.HashSchemes;
 import io.culver.accounts.password.Passwords;
+import io.culver.accounts.store.DirectoryEntry;
 import io.culver.model.AccountId;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
@@ -15,13 +16,15 @@ import java.util.concurrent.atomic.AtomicLong;
 final class NewPasswords implements FileRun.Step {
     private final Call<PasswordTopic> on;
     private final long done;
+    private final boolean keepsCredentials;
     private final AtomicLong changed = new AtomicLong();
 
     /**
      * @param done lines that an earlier attempt has worked on; their users may have chosen new
      *     passwords since
      */
-    NewPasswords(Call<PasswordTopic> on, long done) {
+    NewPasswords(Call<PasswordTopic> on, long done, boolean keepsCredentials) {
+        this.keepsCredentials = keepsCredentials;
         this.on = on;
         this.done = done;
     }
@@ -34,7 +37,8 @@ final class NewPasswords implements FileRun.Step {
     public void take(long line, NewAccount account) {
         LoginName login = account.login();
         on.topic().access().requireAccount(on.caller(), login, true);
-        AccountId id = on.accounts().find(login);
+        DirectoryEntry user = on.accounts().names().entry(login);
+        AccountId id = user.account();
         if (on.caller().owns(id)) {
             throw new MailException(
                     MailError.PERMISSION_DENIED, "your own password cannot be set by a file");
@@ -44,7 +48,14 @@ final class NewPasswords implements FileRun.Step {
         } else {
             // The lines of a file run on threads of their own, which do not know the caller.
             on.onBehalf(() -> {
-                on.accounts().setPassword(login, account.credential());
+                if (keepsCredentials) {
+                    on.accounts().setPassword(login, account.credential());
+                } else {
+                    var _ =
+                            on.topic()
+                                    .otherCredentials()
+                                    .replace(on.accounts(), user, account.credential());
+                }
                 return id;
             });
             log(login, "");

@@ -22,6 +22,7 @@ import java.util.concurrent.Executor;
 public record PasswordTopic(
         Passwords passwords,
         PasswordRules passwordRules,
+        OtherCredentials otherCredentials,
         Leavers leavers,
         NameForms forms,
         Access access,
@@ -43,6 +44,8 @@ public record PasswordTopic(
         return new PasswordTopic(
                 accounts.passwords(),
                 rules,
+                new OtherCredentials(
+                        accounts.appPasswords(), accounts.secondFactors(), access.administrators()),
                 accounts.recipients().leavers(),
                 accounts.forms(),
                 access.access(),

@@ -38,6 +38,7 @@ import java.util.function.Function;
         forNewPassword = true,
         text = {
             "Changes an account's password, or with --from those of all accounts of a file.",
+            "Unless the user changes it, this revokes the account's app passwords and recovery codes, and its administrator's token.",
             "The file is as for add. Only its names, passwords and hashes are used."
         })
 public record SetPassword(
@@ -53,7 +54,12 @@ public record SetPassword(
                         text =
                                 "Removes the password. The user can log in by LDAP or by an access token.")
                 boolean none,
-        @Argument(isInCommand = false, text = OwnPassword.HELP) Optional<Secret> presentPassword)
+        @Argument(isInCommand = false, text = OwnPassword.HELP) Optional<Secret> presentPassword,
+        @Argument(
+                        option = "--keep-credentials",
+                        text =
+                                "Revokes nothing. Use it only if nobody else has had the old password.")
+                boolean keepCredentials)
         implements Warns,
                 Operation.WithProgress<PasswordTopic, SetPassword.Changed>,
                 AsksForPassword {
@@ -70,8 +76,11 @@ public record SetPassword(
      * The number of passwords.
      *
      * @param file of a file
+     * @param revokedAppPasswords of one account, if its other credentials were revoked
      */
-    public record Changed(long changed, Optional<FileOutcome> file) implements Measurable {
+    public record Changed(
+            long changed, Optional<FileOutcome> file, Optional<Integer> revokedAppPasswords)
+            implements Measurable {
         @Override
         public Measurable.Share share() {
             return FileOutcome.share(file);
@@ -87,7 +96,8 @@ public record SetPassword(
                 Optional.of(password),
                 Optional.empty(),
                 false,
-                Optional.empty());
+                Optional.empty(),
+                false);
     }
 
     /** Changes the caller's own password. */
@@ -104,7 +114,8 @@ public record SetPassword(
                 Optional.of(password),
                 Optional.empty(),
                 false,
-                Optional.of(whole));
+                Optional.of(whole),
+                false);
     }
 
     @Override
@@ -130,16 +141,7 @@ public record SetPassword(
     @Override
     public Changed run(Call<PasswordTopic> on, Consumer<Changed> progress) {
         if (from.isEmpty()) {
-            DirectoryEntry entry = on.accounts().names().entry(account.orElseThrow());
-            if (on.caller().owns(entry.account()) || presentPassword.isPresent()) {
-                // A panel may pass on what its user has typed, and then relies on the checks, too.
-                ChosenPassword.check(on, entry, password, presentPassword).store();
-            } else {
-                on.accounts()
-                        .setPassword(entry.login(), Selection.credential(password, hash, none));
-            }
-
-            return new Changed(1, Optional.empty());
+            return changeOne(on, on.accounts().names().entry(account.orElseThrow()));
         }
         if (!on.caller().rights().contains(Right.ACCOUNTS)) {
             throw new MailException(
@@ -151,9 +153,9 @@ public record SetPassword(
                         .flatMap(Changed::file)
                         .map(FileOutcome::done)
                         .orElse(0L);
-        var passwords = new NewPasswords(on, done);
+        var passwords = new NewPasswords(on, done, keepCredentials);
         Function<FileOutcome, Changed> result =
-                it -> new Changed(passwords.changed(), Optional.of(it));
+                it -> new Changed(passwords.changed(), Optional.of(it), Optional.empty());
         return result.apply(
                 FileRun.run(
                         on,
@@ -163,10 +165,35 @@ public record SetPassword(
                         it -> progress.accept(result.apply(it))));
     }
 
+    private Changed changeOne(Call<PasswordTopic> on, DirectoryEntry entry) {
+        Optional<Integer> revoked = Optional.empty();
+        if (on.caller().owns(entry.account()) || presentPassword.isPresent()) {
+            // A panel may pass on what its user has typed, and then relies on the checks, too.
+            ChosenPassword.check(on, entry, password, presentPassword).store();
+        } else if (keepCredentials || none) {
+            // Without a password, the account is handed to LDAP or the provider, and its devices
+            // stay.
+            on.accounts().setPassword(entry.login(), Selection.credential(password, hash, none));
+        } else {
+            revoked =
+                    Optional.of(
+                            on.topic()
+                                    .otherCredentials()
+                                    .replace(
+                                            on.accounts(),
+                                            entry,
+                                            Selection.credential(password, hash, none)));
+        }
+        return new Changed(1, Optional.empty(), revoked);
+    }
+
     @Override
     public void print(Changed result, Output out) {
         if (result.file().isEmpty()) {
             out.line("password of %s changed", account.orElseThrow());
+            result.revokedAppPasswords()
+                    .filter(it -> it > 0)
+                    .ifPresent(it -> out.line("app passwords revoked: %d", it));
         } else if (result.file().get().print("password", out)) {
             out.line(
                     "changed %d passwords, %d refused",

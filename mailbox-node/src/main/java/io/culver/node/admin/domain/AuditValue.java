@@ -27,6 +27,7 @@ public record AuditValue(String name, String text) {
                     "into",
                     "junk",
                     "keep",
+                    "keepCredentials",
                     "mailbox",
                     "mailboxes",
                     "maxAccounts",

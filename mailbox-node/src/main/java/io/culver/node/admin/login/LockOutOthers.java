@@ -14,7 +14,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * As {@link EndSessions}, but the caller's own login to the console continues, and single sign-on
- * needs a new authentication afterwards.
+ * needs a new authentication afterwards. It also revokes the recovery codes and the administrator's
+ * token: nobody can tell whether they were copied.
  */
 @Description(
         name = "console lock-out",
@@ -24,7 +25,8 @@ import java.util.concurrent.atomic.AtomicInteger;
         isForConsole = true,
         givesNoAccess = true,
         byLink = true,
-        text = "Ends all sessions of an account, except the caller's login to the console.")
+        text =
+                "Ends all sessions of an account, except the caller's login to the console, and revokes its recovery codes and token.")
 public record LockOutOthers(
         @Argument(label = "NAME", text = "The account's login name.") LoginName account,
         @Argument(text = "The token of that login.") Secret token)
@@ -41,7 +43,12 @@ public record LockOutOthers(
         }
         var silent = new AtomicInteger();
         var all = new SessionFilter.OfAccount(id);
-        Runnable ending = () -> silent.set(on.topic().revoked().end(all).silentFrontEnds());
+        Runnable ending =
+                () -> {
+                    on.topic().secondFactors().revokeRecoveryCodes(id);
+                    on.topic().administrators().revokeToken(id);
+                    silent.set(on.topic().revoked().end(all).silentFrontEnds());
+                };
         if (on.caller().owns(id)) {
             return new Ended(on.topic().logins().keepOnly(token, id, ending), silent.get());
         }

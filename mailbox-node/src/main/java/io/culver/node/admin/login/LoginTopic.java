@@ -10,6 +10,7 @@ import io.culver.accounts.throttle.HeldLogins;
 import io.culver.mailbox.MailboxService;
 import io.culver.node.frame.access.Access;
 import io.culver.node.frame.access.AccessTopic;
+import io.culver.node.frame.access.Administrators;
 import io.culver.node.frame.access.ConsoleLogins;
 import io.culver.node.frame.access.LoginDemands;
 import io.culver.node.frame.access.OwnPassword;
@@ -30,6 +31,7 @@ public record LoginTopic(
         Countries countries,
         Clock clock,
         Access access,
+        Administrators administrators,
         ConsoleLogins logins,
         OwnPassword ownPassword,
         LoginDemands demands,
@@ -82,6 +84,7 @@ public record LoginTopic(
                 core.config().accounts().countries(),
                 core.node().clock(),
                 access.access(),
+                access.administrators(),
                 access.logins(),
                 access.ownPassword(),
                 access.demands(),

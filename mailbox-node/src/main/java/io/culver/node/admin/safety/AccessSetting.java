@@ -23,7 +23,11 @@ public enum AccessSetting {
     IDENTITY,
     SENDER,
     SHARE,
-    SUPPORT_CONSENT;
+    SUPPORT_CONSENT,
+    /** An intruder's lets them in again once they learn a password, and keeps the user out. */
+    SECOND_FACTOR,
+    /** The administrators and webhooks that the account's administrator has added. */
+    DELEGATION;
 
     /** Lets a trail record all kinds, and tell which changes send mail. */
     public static void watchAll(AccessTrail trail) {
@@ -35,7 +39,7 @@ public enum AccessSetting {
     private List<AccessEvent> eventsIn(LogReceiver.Decided step) {
         return switch (this) {
             // These are in no log, so the operation that changes them records it.
-            case APP_PASSWORD, SENDER -> List.of();
+            case APP_PASSWORD, SENDER, SECOND_FACTOR, DELEGATION -> List.of();
             case FILTER -> FilterEvents.in(step);
             case IDENTITY -> IdentityTargets.eventsIn(step);
             case SHARE -> ShareEvents.in(step);
@@ -46,7 +50,7 @@ public enum AccessSetting {
     private boolean sendsIn(LogReceiver.Decided step) {
         return switch (this) {
             // No app password can change these.
-            case APP_PASSWORD, SENDER -> false;
+            case APP_PASSWORD, SENDER, SECOND_FACTOR, DELEGATION -> false;
             case SHARE, SUPPORT_CONSENT -> false;
             case FILTER -> FilterEvents.sendIn(step);
             case IDENTITY -> IdentityTargets.areAddedIn(step);

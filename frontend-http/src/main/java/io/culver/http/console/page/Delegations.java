@@ -1,0 +1,65 @@
+package io.culver.http.console.page;
+
+import io.culver.http.console.frame.Visit;
+import io.culver.model.DomainName;
+import io.culver.model.LoginName;
+import io.culver.node.admin.account.ShowAccount;
+import io.culver.node.feature.webhook.ListReceivers;
+import io.culver.node.feature.webhook.RemoveReceiver;
+import io.culver.node.frame.access.ListAdministrators;
+import io.culver.node.frame.access.RemoveAdministrator;
+import io.culver.node.frame.api.Paged;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The administrators and webhooks that an account's administrator has added, as far as the caller
+ * can list them.
+ */
+final class Delegations {
+    private Delegations() {}
+
+    static List<Revocable> of(Visit visit) {
+        List<Revocable> all = new ArrayList<>();
+        Optional<LoginName> maker =
+                Optional.of(visit.run(new ShowAccount(visit.account())).account());
+        if (visit.administers(ListAdministrators.class)) {
+            var first = new ListAdministrators(Optional.empty(), Optional.of(Paged.MOST));
+            io.culver.node.frame.api.Pages.forEach(
+                    first,
+                    visit::run,
+                    page ->
+                            page.administrators().stream()
+                                    .filter(it -> it.maker().equals(maker))
+                                    .forEach(it -> all.add(administrator(visit, it))));
+        }
+        if (visit.administers(ListReceivers.class)) {
+            var first = new ListReceivers(Optional.empty(), Optional.of(Paged.MOST));
+            io.culver.node.frame.api.Pages.forEach(
+                    first,
+                    visit::run,
+                    page ->
+                            page.receivers().stream()
+                                    .filter(it -> it.addedBy().equals(maker))
+                                    .forEach(it -> all.add(webhook(visit, it))));
+        }
+        return all;
+    }
+
+    private static Revocable administrator(Visit visit, ListAdministrators.Listed it) {
+        return new Revocable(
+                "administrator " + it.name(),
+                visit.words().say("lock-out.administrator", it.name()),
+                new RemoveAdministrator(it.name(), true),
+                visit.administers(RemoveAdministrator.class));
+    }
+
+    private static Revocable webhook(Visit visit, ListReceivers.Listed it) {
+        return new Revocable(
+                "webhook " + it.name() + " " + it.domain().map(DomainName::value).orElse(""),
+                visit.words().say("lock-out.webhook", it.name().value(), it.address().orElse("")),
+                new RemoveReceiver(it.name(), it.domain()),
+                visit.administers(RemoveReceiver.class));
+    }
+}
