@@ -27,12 +27,7 @@ import java.util.List;
 import java.util.Map;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.KeyManagerFactory;
-import org.bouncycastle.asn1.x500.X500Name;
-import org.bouncycastle.asn1.x509.BasicConstraints;
 import org.bouncycastle.asn1.x509.CRLReason;
-import org.bouncycastle.asn1.x509.Extension;
-import org.bouncycastle.asn1.x509.GeneralName;
-import org.bouncycastle.asn1.x509.GeneralNames;
 import org.bouncycastle.cert.X509CertificateHolder;
 import org.bouncycastle.cert.X509v2CRLBuilder;
 import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
@@ -52,55 +47,13 @@ class ClientCertificateTest {
     @TempDir private Path data;
 
     private final Instant now = Instant.now();
-    private final Authority authority = new Authority("CN=Company", now);
+    private final ClientAuthority authority = new ClientAuthority("CN=Company", now);
     private Path authorityFile = Path.of("");
     private CulverServer server;
 
-    /** Signs certificates of users. */
-    private record Authority(X500Name name, KeyPair keys, Instant now) {
-        Authority(String name, Instant now) {
-            this(new X500Name(name), Issuer.newKeys(), now);
-        }
-
-        private Issuer issuer() {
-            return new Issuer(name, keys.getPrivate());
-        }
-
-        private Instant end() {
-            return now.plus(Duration.ofDays(1));
-        }
-
-        X509CertificateHolder own() throws IOException {
-            return issuer().certify(
-                            name,
-                            keys.getPublic(),
-                            now,
-                            end(),
-                            List.of(
-                                    new Extension(
-                                            Extension.basicConstraints,
-                                            true,
-                                            new BasicConstraints(true).getEncoded())));
-        }
-
-        X509CertificateHolder certify(String address, KeyPair owned) throws IOException {
-            var names = new GeneralNames(new GeneralName(GeneralName.rfc822Name, address));
-            return issuer().certify(
-                            new X500Name("CN=user"),
-                            owned.getPublic(),
-                            now,
-                            end(),
-                            List.of(
-                                    new Extension(
-                                            Extension.subjectAlternativeName,
-                                            false,
-                                            names.getEncoded())));
-        }
-    }
-
     /** A certificate with its key, as a client has it. */
     private record Owned(X509CertificateHolder certificate, KeyPair keys) {
-        static Owned by(Authority authority, String address) throws IOException {
+        static Owned by(ClientAuthority authority, String address) throws IOException {
             KeyPair keys = Issuer.newKeys();
             return new Owned(authority.certify(address, keys), keys);
         }
@@ -119,7 +72,7 @@ class ClientCertificateTest {
     @BeforeEach
     void start() throws IOException {
         authorityFile = data.resolve("clients.pem");
-        Files.writeString(authorityFile, Issuer.pem(authority.own()));
+        Files.writeString(authorityFile, authority.pem());
         SelfSignedCertificate certificate = SelfSignedCertificate.in(data, now);
         server =
                 CulverServer.start(
@@ -183,7 +136,7 @@ class ClientCertificateTest {
     @Test
     void refusesUnknownUsersAndCertificatesOfOthers() throws Exception {
         assertEquals(REFUSED, logIn(Owned.by(authority, "grace@example.org")));
-        assertEquals(REFUSED, logIn(Owned.by(new Authority("CN=Company", now), ADA)));
+        assertEquals(REFUSED, logIn(Owned.by(new ClientAuthority("CN=Company", now), ADA)));
     }
 
     @Test
@@ -206,7 +159,7 @@ class ClientCertificateTest {
 
     @Test
     void appliesARevocationListToItsOwnAuthorityOnly() throws Exception {
-        var other = new Authority("CN=Partner", now);
+        var other = new ClientAuthority("CN=Partner", now);
         Files.writeString(authorityFile, Issuer.pem(other.own()), StandardOpenOption.APPEND);
         revoke(Owned.by(authority, ADA), now.minus(Duration.ofHours(1)));
         var certificates = new ClientCertificates(authorityFile, "", Clock.systemUTC());
