@@ -184,7 +184,7 @@ public final class NotifyEvents {
             Set<AnnotationName> names) {
         List<AnnotationName> visible =
                 names.stream()
-                        .filter(it -> !it.equals(SkipMark.NAME))
+                        .filter(it -> !it.equals(SkipMark.NAME) && !it.equals(Confirmations.NAME))
                         .filter(it -> actor instanceof Actor.Owner || it.isShared())
                         .toList();
         if (mailbox.map(this::isVisible).orElse(actor instanceof Actor.Owner)

@@ -2,6 +2,7 @@ package io.culver.node.feature.standby.rescue;
 
 import io.culver.mailbox.domain.AccountState;
 import io.culver.mailbox.domain.Annotations;
+import io.culver.mailbox.domain.Confirmations;
 import io.culver.mailbox.domain.DiscardedMail;
 import io.culver.mailbox.domain.MailboxState;
 import io.culver.mailbox.domain.NewMessage;
@@ -329,6 +330,11 @@ final class LostSettings {
     /** What only a mail program can repeat. */
     private void withoutCommand() {
         annotations("the account", fork.annotations(), there.annotations());
+        if (!Confirmations.of(fork).all().containsAll(Confirmations.of(there).all())) {
+            add(
+                    LostKind.ANNOTATIONS,
+                    LostChange.comment(login, "an administrator has confirmed shares or filters"));
+        }
         for (MailboxState wanted : byName(there)) {
             Optional<MailboxState> before = fork.mailbox(wanted.id());
             annotations(
@@ -377,6 +383,7 @@ final class LostSettings {
         names.addAll(wanted.values().keySet());
         for (AnnotationName name : names) {
             if (!HANDLED.matcher(name.value()).matches()
+                    && !name.equals(Confirmations.NAME)
                     && !Objects.equals(before.values().get(name), wanted.values().get(name))) {
                 add(
                         LostKind.ANNOTATIONS,
