@@ -27,8 +27,13 @@ public record Deletion(DirectoryEntry entry, Instant time) {
         return new Deletion(entry, Instant.EPOCH.plusMillis(1));
     }
 
+    /** The same for an account that was erased before an arrival has begun to replace it. */
+    public static Deletion givenUpAfterErasure(DirectoryEntry entry) {
+        return new Deletion(entry, Instant.EPOCH.plusMillis(2));
+    }
+
     public boolean isGivenUp() {
-        return equals(givenUp(entry));
+        return equals(givenUp(entry)) || equals(givenUpAfterErasure(entry));
     }
 
     public boolean isErased() {

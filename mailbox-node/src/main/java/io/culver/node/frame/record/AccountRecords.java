@@ -66,6 +66,10 @@ public record AccountRecords(Store store, AccountStore accounts) {
 
     public void delete(AccountId account) {
         accounts.credentials().deleteAll(account);
+        deleteAllButCredentials(account);
+    }
+
+    public void deleteAllButCredentials(AccountId account) {
         accounts.logins().delete(account);
         store.uidls().deleteAll(account);
         store.retentions().delete(account);

@@ -159,6 +159,9 @@ public final class AccountWriter implements Arrival {
         }
         account = id; // only now may a failure delete anything
         new ArrivalEnds(here).removeAll(claim); // of an interrupted move, or of the deleted account
+        if (deleted.filter(DeletedCopy::hasCredentials).isEmpty()) {
+            accounts.credentials().deleteAll(id);
+        }
         store.accountLog().create(id, Head.EMPTY);
     }
 
@@ -267,6 +270,7 @@ public final class AccountWriter implements Arrival {
 
     private void complete(DirectoryEntry entry) {
         Optional<DeletedCopy> erased = deleted.filter(DeletedCopy::staysDeleted);
+        mayBeNamed = erased.isPresent(); // it may be undeleted as soon as it has its record
         if (erased.isPresent() && erased.get().deleteAgain(entry)) {
             here.holds().confirm(entry.account());
             return;
@@ -286,10 +290,11 @@ public final class AccountWriter implements Arrival {
                 record.credentials().stream()
                         .filter(it -> terms.keepsRights() || rights.keeps(it))
                         .toList();
+        List<StoredCredential> kept =
+                deleted.map(it -> it.credentialsFor(record.entry(), allowed)).orElse(allowed);
         // The pages of UIDLs are stored already, and a new life may have extended them.
         AccountRecord stored = records.read(record.entry());
-        records.write(
-                stored, record.withCredentials(allowed).withUidls(stored.uidls()), this::newId);
+        records.write(stored, record.withCredentials(kept).withUidls(stored.uidls()), this::newId);
     }
 
     private void open(DirectoryEntry entry) {

@@ -80,9 +80,8 @@ public record ArrivalEnds(Destination here) {
         // First, so that nobody undeletes half an account. If none arrives, sweeping finds its
         // groups and rights by this record.
         AccountDirectory directory = here.accounts().directory();
-        directory
-                .findDeletion(id)
-                .ifPresent(it -> directory.putDeletion(Deletion.givenUp(it.entry())));
+        Optional<Deletion> deletion = directory.findDeletion(id);
+        deletion.map(this::givenUp).ifPresent(directory::putDeletion);
         if (here.store().accountLog().head(id).isPresent()) {
             here.owners().statuses().close(id);
         }
@@ -90,8 +89,20 @@ public record ArrivalEnds(Destination here) {
             removeWritten(claim);
         }
         here.owners().retention().remove(id, claim::renewIfDue);
-        new AccountRecords(here.store(), here.accounts()).delete(id);
+        var records = new AccountRecords(here.store(), here.accounts());
+        if (deletion.isPresent()) {
+            records.deleteAllButCredentials(
+                    id); // a repeated unpack compares them, or sweeping deletes them
+        } else {
+            records.delete(id);
+        }
         new DeclaredRows(here.accounts().registry(), here.catalogue()).erase(id, Erasure.WITH_MAIL);
+    }
+
+    private Deletion givenUp(Deletion it) {
+        return here.isErased(it)
+                ? Deletion.givenUpAfterErasure(it.entry())
+                : Deletion.givenUp(it.entry());
     }
 
     /** The log may be missing or incomplete, and so cannot say which contents there are. */

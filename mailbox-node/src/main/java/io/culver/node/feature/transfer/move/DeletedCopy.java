@@ -2,11 +2,15 @@ package io.culver.node.feature.transfer.move;
 
 import io.culver.accounts.access.ExtraCredential;
 import io.culver.accounts.credential.CredentialRepository;
+import io.culver.accounts.credential.SealedCredentials;
 import io.culver.accounts.directory.AccountTraces;
+import io.culver.accounts.store.CredentialStore;
 import io.culver.accounts.store.Deletion;
 import io.culver.accounts.store.DirectoryEntry;
 import io.culver.accounts.store.PasswordHash;
 import io.culver.accounts.store.Registry;
+import io.culver.accounts.store.StoredCredential;
+import io.culver.accounts.store.memory.MemoryAccountStore;
 import io.culver.mailbox.domain.AccountState;
 import io.culver.mailbox.store.CoreSections;
 import io.culver.model.AccountId;
@@ -55,9 +59,7 @@ final class DeletedCopy {
         deletion = here.accounts().directory().findDeletion(id);
         Registry registry = here.accounts().registry();
         wasMovedAway = registry.find(CoreSections.MOVED.of(id).text(), id.toString()).isPresent();
-        isErased =
-                deletion.map(it -> !it.isGivenUp() && !here.users().deletion().isRestorable(it))
-                        .orElseGet(() -> hasLeftOnlyADigest(beginning));
+        isErased = deletion.map(here::isErased).orElseGet(() -> hasLeftOnlyADigest(beginning));
         if (deletion.isPresent()) {
             credentials =
                     read(
@@ -102,18 +104,45 @@ final class DeletedCopy {
                         .isPresent();
     }
 
-    /** Returns the entry that the account gets. */
+    /** Whether its credentials could be read. */
+    boolean hasCredentials() {
+        return credentials.isPresent();
+    }
+
+    /**
+     * Returns the credentials that the account gets. Writes nothing, so that a revoked one is never
+     * stored, whatever interrupts the arrival.
+     */
+    List<StoredCredential> credentialsFor(DirectoryEntry packed, List<StoredCredential> inPack) {
+        hash = packed.hash();
+        if (deletion.isEmpty()) {
+            return inPack;
+        }
+        CredentialStore staged = MemoryAccountStore.open().credentials();
+        for (StoredCredential it : inPack) {
+            var _ =
+                    staged.add(
+                            id,
+                            here.accounts().credentials() instanceof SealedCredentials keys
+                                    ? keys.open(id, it)
+                                    : it);
+        }
+        var target =
+                new LaterCredentials.Target(
+                        packed, new CredentialRepository(staged), it -> hash = it, _ -> {});
+        var later =
+                new LaterCredentials(deletion.get().entry().hash(), credentials.orElse(List.of()));
+        apply(later.repeatIn(target, terms.takesCredentials()));
+        return staged.list(id);
+    }
+
+    /** Repeats the other revocations, and returns the entry that the account gets. */
     DirectoryEntry repeatRevocations(DirectoryEntry packed) {
         if (deletion.isEmpty()) {
             return packed;
         }
         DirectoryEntry later = deletion.get().entry();
-        var repository = new CredentialRepository(here.accounts().credentials());
-        hash = packed.hash();
-        var target = new LaterCredentials.Target(packed, repository, it -> hash = it, _ -> {});
-        apply(
-                new LaterCredentials(later.hash(), credentials.orElse(List.of()))
-                        .repeatIn(target, terms.takesCredentials()));
+
         rights.ifPresent(it -> apply(it.repeatIn(here.owners().owner(id))));
         restrictions.ifPresent(it -> apply(it.repeatIn(here.accounts().registry())));
         return withNamesOf(later, packed).with(hash).withDisabled(isDisabled(later, packed));

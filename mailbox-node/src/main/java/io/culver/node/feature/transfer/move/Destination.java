@@ -60,6 +60,12 @@ public record Destination(
                 .flatMap(head -> head.hash().map(it -> new EntryId(head.seq(), it)));
     }
 
+    /** Whether the account was erased, and not only given up for an arrival. */
+    boolean isErased(Deletion deletion) {
+        return !deletion.equals(Deletion.givenUp(deletion.entry()))
+                && !users.deletion().isRestorable(deletion);
+    }
+
     /** An arrival deletes all that is stored under its id. */
     private void requireReplaceable(AccountId id, Optional<Head> earlier, AccountPart.Terms terms) {
         boolean isDeleted = earlier.filter(Head::isClosed).isPresent();
