@@ -34,7 +34,10 @@ final class IntentScenes {
                     "account resync {account:$ada}",
                     MailScenes.PACK,
                     "account delete {account:$ada}");
-            FutureTask<String> first = pause(world, "account unpack {file:$file}", deletion);
+            // Otherwise it keeps the credentials of the deleted account, to compare them.
+            String more = deletion.startsWith("CredentialStore") ? ", asPacked:true" : "";
+            FutureTask<String> first =
+                    pause(world, "account unpack {file:$file" + more + "}", deletion);
             world.clock.advance(IntentLimits.ABANDONED);
             world.run("account unpack {file:$file}");
             world.append(world.second, "INBOX", 30);

@@ -195,6 +195,7 @@ abstract class EncryptionContract {
 
             masters.set(List.of(3, 2, 1));
             site.rows().core().copy().mark();
+            site.must("cluster adopt --rehearsal");
             assertRefuses(site, masters.rotate(), "is a copy of a backup");
             assertHas(site, "ada", "first");
         }
