@@ -490,6 +490,29 @@ tests:
               summary: "3 Cassandra nodes have a version or setting that can lose acknowledged mail"
               runbook: docs/operating/repair.md#unfit-cassandra-node
 
+  - name: peers are outside the private networks
+    interval: 1m
+    input_series:
+      - {series: 'culver_outside_peers{instance="a",state="unprotected"}', values: '0 1 1'}
+      - {series: 'culver_outside_peers{instance="b",state="refused"}', values: '0 2 2'}
+    alert_rule_test:
+      - {alertname: CulverMailExposed, eval_time: 0m, exp_alerts: []}
+      - {alertname: CulverPeerRefused, eval_time: 0m, exp_alerts: []}
+      - alertname: CulverMailExposed
+        eval_time: 1m
+        exp_alerts:
+          - exp_labels: {severity: critical, instance: a, state: unprotected}
+            exp_annotations:
+              summary: "a exchanges mail or passwords outside the private networks, without verified TLS"
+              runbook: docs/operating/private-networks.md#when-an-alert-fires
+      - alertname: CulverPeerRefused
+        eval_time: 1m
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: b, state: refused}
+            exp_annotations:
+              summary: "b refuses Cassandra, the relay, Rspamd or an MTA outside the private networks"
+              runbook: docs/operating/private-networks.md#when-an-alert-fires
+
   - name: transfers fill their budget, or the memory outside the heap
     interval: 1m
     input_series:

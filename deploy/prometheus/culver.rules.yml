@@ -289,6 +289,20 @@ groups:
         annotations:
           summary: "{{ $value }} Cassandra nodes have a version or setting that can lose acknowledged mail"
           runbook: docs/operating/repair.md#unfit-cassandra-node
+      - alert: CulverMailExposed
+        expr: >-
+          culver_outside_peers{state="unprotected"} > 0
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} exchanges mail or passwords outside the private networks, without verified TLS"
+          runbook: docs/operating/private-networks.md#when-an-alert-fires
+      - alert: CulverPeerRefused
+        expr: >-
+          culver_outside_peers{state="refused"} > 0
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} refuses Cassandra, the relay, Rspamd or an MTA outside the private networks"
+          runbook: docs/operating/private-networks.md#when-an-alert-fires
       - alert: CulverHeapFull
         expr: >-
           sum by (instance) (jvm_memory_used_bytes{area="heap"}) > 0.9 * sum by (instance) (jvm_memory_max_bytes{area="heap"})

@@ -13,6 +13,10 @@ culver:
   # not slow. A process with one role does this before it is ready, a process with all roles afterwards. See
   # docs/reference/processes.md#starting.
   warm-up: true
+  # The networks in which mail and passwords may travel without verified TLS: to Cassandra, the relay and Rspamd, and
+  # from an MTA to `culver.auth`. Comma-separated. Your list replaces the default, so keep loopback in it. See
+  # docs/operating/private-networks.md.
+  private-networks: 127.0.0.0/8, ::1
 
   imap:
     # The address to listen on.
@@ -212,6 +216,9 @@ culver:
     # `127.0.0.1:25`. If empty, such mail is not sent, and redirected messages stay in INBOX. See
     # docs/integrating/sieve.md.
     relay: ""
+    # A PEM file with the CAs that may have issued the relay's certificate. With it, the relay must offer STARTTLS, with a
+    # certificate for the host in `relay`. Without it, the relay must be in `culver.private-networks`.
+    relay-authority: ""
     # Whether mail to a full account is returned to its sender. Otherwise the MTA keeps it and tries again.
     reject-over-quota: false
 
@@ -220,8 +227,8 @@ culver:
   auth:
     # Whether to listen on the port. See docs/operating/logins.md#smtp-auth-logins-at-the-mta.
     enabled: false
-    # The address and port to listen on. The protocol has no TLS, and any program that reaches the port can try
-    # passwords without delay. 0 picks a free port.
+    # The address and port to listen on. The protocol has no TLS, so only clients in `culver.private-networks` are
+    # accepted. Any of them can try passwords without delay. 0 picks a free port.
     address: 127.0.0.1
     port: 1026
     # A Unix socket on which to listen, with or without the port, such as `/run/culver/auth`. Every system user
@@ -437,7 +444,8 @@ culver:
   # Culver can teach a spam filter what users move into Junk and out of it. Set the same values in all mailbox
   # nodes.
   spam:
-    # The URL of Rspamd's controller, such as `http://127.0.0.1:11334`.
+    # The URL of Rspamd's controller, such as `http://127.0.0.1:11334`. Outside `culver.private-networks`, it needs
+    # `https`.
     rspamd: ""
     # The controller's password, or a file with it, which is read again for each message.
     password: ""
@@ -697,7 +705,7 @@ culver:
     username: ""
     password-file: ""
     # A PEM file with the CA that issues the certificates of the Cassandra nodes. Setting it turns TLS
-    # on.
+    # on. Without it, all nodes must be in `culver.private-networks`.
     authority: ""
     # Whether the certificate of a node must name its host or address. Turn it off only if the CA
     # issues certificates to Cassandra nodes alone.

@@ -196,7 +196,7 @@ class ArchitectureTest {
     void eachTechnologyHasOneHome() {
         home("com.datastax..", "..cassandra..");
         home("com.nimbusds..", "..oidc..", "io.culver.node.feature.jmap.push");
-        home("org.apache.hc..", "io.culver.node.feature.webhook..");
+        home("org.apache.hc..", "io.culver.node.feature.webhook..", "io.culver.node.feature.spam");
         home("com.unboundid..", "..ldap..");
         home("org.rocksdb..", "..embedded..");
         home("software.amazon..", "..s3..");

@@ -7,6 +7,7 @@ import io.culver.lmtp.lookup.LookupServer;
 import io.culver.lmtp.socket.Listener;
 import io.culver.model.OpId;
 import io.culver.model.login.Sasl;
+import io.culver.model.privacy.PrivateNetworks;
 import io.culver.proto.client.Backoff;
 import io.culver.proto.client.Calls;
 import io.culver.proto.routing.Nodes;
@@ -42,9 +43,10 @@ public final class QuestionServers {
     }
 
     /** The server for logins. */
-    public Listener auth(Sasl sasl) {
+    public Listener auth(Sasl sasl, PrivateNetworks networks) {
         return listener(
-                "auth", new AuthServer(sasl, new GrpcSenders(services, calls), random, meters));
+                "auth",
+                new AuthServer(sasl, new GrpcSenders(services, calls), networks, random, meters));
     }
 
     /**

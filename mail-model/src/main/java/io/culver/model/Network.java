@@ -59,6 +59,13 @@ public record Network(boolean isIpv4, BigInteger prefix, int length) {
         return address instanceof Inet4Address == isIpv4 && of(address, length).equals(this);
     }
 
+    /** Whether all its addresses are of this machine. */
+    public boolean isLoopback() {
+        return isIpv4
+                ? length >= Byte.SIZE && prefix.shiftRight(length - Byte.SIZE).intValue() == 127
+                : length == 128 && prefix.equals(BigInteger.ONE);
+    }
+
     /** Such as {@code 192.0.2.0/24} or {@code 2001:db8:1::/48}; an address without a length. */
     @Override
     public String toString() {

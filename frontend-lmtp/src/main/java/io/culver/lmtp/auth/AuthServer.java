@@ -5,9 +5,13 @@ import io.culver.lmtp.socket.Listener;
 import io.culver.model.LoginName;
 import io.culver.model.login.LoginClient;
 import io.culver.model.login.Sasl;
+import io.culver.model.privacy.Peer;
+import io.culver.model.privacy.PrivateNetworks;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.util.HexFormat;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.random.RandomGenerator;
 
@@ -17,22 +21,35 @@ public final class AuthServer implements Listener.Protocol {
 
     private final Sasl sasl;
     private final Senders senders;
+    private final PrivateNetworks networks;
     private final RandomGenerator random;
     private final SenderLog log;
     private final AtomicLong connections = new AtomicLong();
 
     /**
+     * @param networks where MTAs may be, as the protocol has no TLS
      * @param random must be thread-safe
      */
-    public AuthServer(Sasl sasl, Senders senders, RandomGenerator random, MeterRegistry meters) {
+    public AuthServer(
+            Sasl sasl,
+            Senders senders,
+            PrivateNetworks networks,
+            RandomGenerator random,
+            MeterRegistry meters) {
         this.sasl = sasl;
         this.senders = senders;
+        this.networks = networks;
         this.random = random;
         this.log = new SenderLog(sasl.mechanisms(), meters);
     }
 
     @Override
     public void serve(Connection connection) throws IOException {
+        Optional<InetAddress> mta = connection.peer();
+        if (mta.isPresent()) {
+            // Before the handshake, without which an MTA sends no password.
+            networks.require(Peer.MTA, mta.get());
+        }
         connection.write(handshake());
         new AuthSession(this, connection).run();
     }

@@ -3,15 +3,14 @@ package io.culver.lmtp.relay;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.PortableAddresses;
+import io.culver.model.privacy.Peer;
 import io.culver.model.probe.SickNeighbour;
 import io.culver.model.probe.SlowCalls;
 import jakarta.mail.MessagingException;
 import jakarta.mail.Session;
-import jakarta.mail.URLName;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.net.InetSocketAddress;
 import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
@@ -22,8 +21,9 @@ import java.util.Properties;
 import org.eclipse.angus.mail.smtp.SMTPTransport;
 
 /**
- * A connection to an MTA. Uses TLS if the MTA offers it, but trusts any certificate: MTAs on the
- * same machine rarely have one that can be checked. RFC 5321
+ * A connection to an MTA. With CAs, it requires STARTTLS and a certificate for the MTA's name.
+ * Otherwise the MTA must be in a private network, where it rarely has a certificate that can be
+ * checked: TLS is then used if it is offered, with any certificate. RFC 5321, RFC 3207
  *
  * <p>The library greets, encrypts and escapes dots. The envelope is written here, because the
  * library sends addresses beyond ASCII also to MTAs that do not offer SMTPUTF8. Methods fail with
@@ -40,6 +40,8 @@ final class SmtpConnection extends SMTPTransport {
 
     /** Characters of an MTA's reply that are reported. RFC 5321 §4.5.3.1.5 */
     private static final int REPLY_MAX = 512;
+
+    private final RelayServer server;
 
     /** The first negative reply in the current step; empty if there was none. */
     private String refusal = "";
@@ -58,22 +60,28 @@ final class SmtpConnection extends SMTPTransport {
      * @param patience how long the MTA may take for each reply
      * @param lastDot replaces it for the reply to a message; a multiple of it
      */
-    SmtpConnection(InetSocketAddress server, Duration patience, Duration lastDot) {
-        super(
-                Session.getInstance(settings(patience)),
-                new URLName("smtp", server.getHostString(), server.getPort(), null, null, null));
+    SmtpConnection(RelayServer server, Duration patience, Duration lastDot) {
+        super(Session.getInstance(settings(server, patience)), null);
+        this.server = server;
         timeoutsAtLastDot = lastDot.dividedBy(patience) - 1;
     }
 
-    private static Properties settings(Duration patience) {
+    private static Properties settings(RelayServer server, Duration patience) {
         var settings = new Properties();
         settings.setProperty("mail.smtp.connectiontimeout", Long.toString(CONNECTING.toMillis()));
         settings.setProperty("mail.smtp.timeout", Long.toString(patience.toMillis()));
         settings.setProperty("mail.smtp.writetimeout", Long.toString(patience.toMillis()));
         settings.setProperty("mail.smtp.quitwait", "false");
         settings.setProperty("mail.smtp.starttls.enable", "true");
-        settings.setProperty("mail.smtp.ssl.trust", "*");
-        settings.setProperty("mail.smtp.ssl.checkserveridentity", "false");
+        if (server.tls().isPresent()) {
+            settings.setProperty("mail.smtp.starttls.required", "true");
+            settings.put(
+                    "mail.smtp.ssl.socketFactory", server.tls().get().get().getSocketFactory());
+            settings.setProperty("mail.smtp.ssl.checkserveridentity", "true");
+        } else {
+            settings.setProperty("mail.smtp.ssl.trust", "*");
+            settings.setProperty("mail.smtp.ssl.checkserveridentity", "false");
+        }
         // Otherwise each character of a command is cut to its lowest eight bits.
         settings.setProperty("mail.mime.allowutf8", "true");
         return settings;
@@ -86,12 +94,28 @@ final class SmtpConnection extends SMTPTransport {
 
     private synchronized SmtpConnection greet() {
         try {
-            connect();
+            connect(host(), server.address().getPort(), null, null);
             return this;
-        } catch (MessagingException e) {
-            String cause = e.getCause() instanceof UnknownHostException ? ": no such host" : "";
-            throw failure(MailError.UNAVAILABLE, "The relay cannot be reached" + cause, e);
+        } catch (MessagingException | IOException e) {
+            boolean isUnknown =
+                    e instanceof UnknownHostException
+                            || e.getCause() instanceof UnknownHostException;
+            String text =
+                    "The relay cannot be reached"
+                            + (server.tls().isPresent() ? " by verified TLS" : "");
+            if (server.tls().isPresent()) {
+                refusal = ""; // anybody may have sent it, so it must not end the mail for good
+            }
+            throw failure(MailError.UNAVAILABLE, text + (isUnknown ? ": no such host" : ""), e);
         }
+    }
+
+    /** The name that the certificate must have, or else the very address that was judged. */
+    private String host() throws IOException {
+        String name = server.address().getHostString();
+        return server.tls().isPresent()
+                ? name
+                : server.networks().resolve(Peer.RELAY, name).getFirst().getHostAddress();
     }
 
     /** The library tries this if EHLO was refused, which then is no failure. RFC 5321 §3.2 */

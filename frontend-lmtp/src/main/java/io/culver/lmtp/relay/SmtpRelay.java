@@ -7,18 +7,17 @@ import io.culver.model.probe.SlowCalls;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.net.InetSocketAddress;
 import java.time.Clock;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /** Sends mail by SMTP. */
 public final class SmtpRelay implements Relay {
-    private final InetSocketAddress server;
+    private final RelayServer server;
     private final Clock clock;
     private final SlowCalls slowCalls;
 
-    public SmtpRelay(InetSocketAddress server, Clock clock, SlowCalls slowCalls) {
+    public SmtpRelay(RelayServer server, Clock clock, SlowCalls slowCalls) {
         this.slowCalls = slowCalls;
         this.server = server;
         this.clock = clock;

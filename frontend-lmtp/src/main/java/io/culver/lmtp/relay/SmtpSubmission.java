@@ -8,7 +8,6 @@ import io.culver.model.email.SetError;
 import io.culver.model.email.SubmissionRelay;
 import io.culver.model.probe.SlowCalls;
 import java.io.InputStream;
-import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -16,8 +15,7 @@ import java.util.Objects;
 import java.util.SequencedMap;
 
 /** Sends the mail of users by SMTP, each message on a connection of its own. */
-public record SmtpSubmission(InetSocketAddress server, SlowCalls slowCalls)
-        implements SubmissionRelay {
+public record SmtpSubmission(RelayServer server, SlowCalls slowCalls) implements SubmissionRelay {
     /** For each reply of the MTA before the message: a user waits. */
     private static final Duration PATIENCE = Duration.ofMinutes(1);
 

@@ -6,9 +6,12 @@ import io.culver.lmtp.limits.QuestionLimits;
 import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
+import java.util.Optional;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 
@@ -31,6 +34,13 @@ public final class Connection {
      * @param isCut whether it was too long, so that only its beginning was kept
      */
     public record Text(String value, boolean isCut) {}
+
+    /** The address from which the MTA has connected; empty for a Unix socket. */
+    public Optional<InetAddress> peer() throws IOException {
+        return channel.getRemoteAddress() instanceof InetSocketAddress it
+                ? Optional.of(it.getAddress())
+                : Optional.empty();
+    }
 
     /** Waits for the next octet, and leaves it unread; -1 at the end. */
     public int peek() throws IOException {

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.culver.lmtp.store.ShortContent;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
+import io.culver.model.privacy.PrivateNetworks;
 import io.culver.model.probe.SlowCalls;
 import io.culver.testkit.net.SmtpSink;
 import jakarta.mail.Multipart;
@@ -22,6 +23,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
@@ -55,9 +57,13 @@ class SmtpRelayTest {
         oldMta.close();
     }
 
+    private static RelayServer local(InetSocketAddress address) {
+        return new RelayServer(address, Optional.empty(), PrivateNetworks.loopback());
+    }
+
     private static Relay relay(SmtpSink sink) {
         return new SmtpRelay(
-                sink.address(),
+                local(sink.address()),
                 Clock.fixed(Instant.parse("2026-01-02T12:30:45Z"), ZoneOffset.UTC),
                 new SlowCalls(Clock.systemUTC()));
     }
@@ -295,7 +301,7 @@ class SmtpRelayTest {
         var ended = new CompletableFuture<String>();
         mta.reply(SmtpSink.DOT, ended::join);
         var lastDot = Duration.ofSeconds(3);
-        try (var smtp = new SmtpConnection(mta.address(), lastDot.dividedBy(2), lastDot)) {
+        try (var smtp = new SmtpConnection(local(mta.address()), lastDot.dividedBy(2), lastDot)) {
             smtp.open(new SlowCalls(Clock.systemUTC()));
             smtp.begin(ADA, BOB, false, false);
             long begun = System.nanoTime();
@@ -312,7 +318,7 @@ class SmtpRelayTest {
     void aRelayWhoseNameIsUnknownIsAwayForNow() {
         var relay =
                 new SmtpRelay(
-                        InetSocketAddress.createUnresolved("relay.invalid", 25),
+                        local(InetSocketAddress.createUnresolved("relay.invalid", 25)),
                         Clock.systemUTC(),
                         new SlowCalls(Clock.systemUTC()));
         var failure = assertThrows(MailException.class, relay::connect);

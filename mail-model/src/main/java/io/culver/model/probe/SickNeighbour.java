@@ -5,8 +5,8 @@ import java.util.Comparator;
 /**
  * A fault of something outside Culver's processes, which perhaps only one of them has noticed.
  *
- * @param name of the bucket or receiver, or the setting and fingerprint of the key, or the feature
- *     that the kernel lacks; otherwise empty
+ * @param name of the bucket or receiver, the setting and fingerprint of the key, the feature that
+ *     the kernel lacks, or a peer with its address and the process; otherwise empty
  */
 public record SickNeighbour(Kind kind, String name) implements Comparable<SickNeighbour> {
     private static final Comparator<SickNeighbour> ORDER =
@@ -21,7 +21,13 @@ public record SickNeighbour(Kind kind, String name) implements Comparable<SickNe
         SLOW_RELAY,
         SLOW_WEBHOOK,
         /** The kernel cannot confine the workers that read documents. */
-        NO_SANDBOX
+        NO_SANDBOX,
+
+        /** A peer outside the private networks that is tolerated until the upgrade is finalized. */
+        UNPROTECTED,
+
+        /** One that is no longer tolerated. */
+        REFUSED
     }
 
     public static SickNeighbour of(Kind kind) {

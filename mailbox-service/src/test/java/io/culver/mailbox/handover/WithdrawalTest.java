@@ -42,6 +42,7 @@ class WithdrawalTest {
                         nodes.get(node).condition(),
                         Map.of(),
                         List.of(),
+                        Optional.empty(),
                         Optional.empty());
         return new Withdrawal.Peer(weights.get(node).current(), condition);
     }

@@ -40,6 +40,10 @@ class ReplacedNodeIT {
      * driver.
      */
     private Node announce(CqlSession session, String datacenter, String address) {
+        return announce(session, datacenter, address, port);
+    }
+
+    static Node announce(CqlSession session, String datacenter, String address, int port) {
         UUID id = UUID.randomUUID();
         session.execute(
                 "INSERT INTO peers_v2 (peer, peer_port, native_address, native_port, data_center, rack, host_id, schema_version, tokens)"

@@ -16,13 +16,15 @@ import java.util.Optional;
  * @param avoided the nodes that its callers avoid, each with one of these callers
  * @param sickNeighbours see {@link ProbeService#report}
  * @param clockOffset how far its clock is ahead of this process's
+ * @param isFinalized whether the upgrade of its store is; absent while the node does not answer
  */
 public record NodeCondition(
         Duration delay,
         Optional<StoreCondition> store,
         Map<String, String> avoided,
         List<SickNeighbour> sickNeighbours,
-        Optional<Duration> clockOffset) {
+        Optional<Duration> clockOffset,
+        Optional<Boolean> isFinalized) {
     /** The store's delay. A store without a report counts as one that fails. */
     public Duration storeDelay() {
         return store.map(StoreCondition::delay).orElse(Delays.FAILED);

@@ -18,7 +18,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BinaryOperator;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * The gRPC service {@code culver.mailbox.v1.Probes}. Its methods run on the threads of the network
@@ -39,6 +41,7 @@ public final class ProbeService extends ProbesGrpc.ProbesImplBase {
     private volatile Map<String, String> avoided = Map.of();
     private volatile Optional<StoreCondition> store = Optional.empty();
     private volatile Supplier<List<SickNeighbour>> sickNeighbours = List::of;
+    private volatile BooleanSupplier isFinalized = () -> false;
     private volatile boolean isClosed;
 
     /**
@@ -54,7 +57,7 @@ public final class ProbeService extends ProbesGrpc.ProbesImplBase {
             Optional<Duration> clockOffset,
             Duration leastDelay,
             List<String> avoided,
-            List<SickNeighbour> slowServers) {}
+            List<SickNeighbour> sickNeighbours) {}
 
     public ProbeService(InstantSource clock) {
         this.clock = clock;
@@ -91,6 +94,11 @@ public final class ProbeService extends ProbesGrpc.ProbesImplBase {
         sickNeighbours = neighbours;
     }
 
+    /** Lets the responses say whether the upgrade is finalized. The supplier must not block. */
+    public void reportUpgrade(BooleanSupplier isStoreFinalized) {
+        isFinalized = isStoreFinalized;
+    }
+
     /** The nodes that callers of this node avoid, each with one of these callers. */
     public Map<String, String> avoided() {
         return avoided;
@@ -119,6 +127,7 @@ public final class ProbeService extends ProbesGrpc.ProbesImplBase {
                         .setNumber(request.getNumber())
                         .setTimeMillis(clock.millis())
                         .setPadding(request.getPadding())
+                        .setIsFinalized(isFinalized.getAsBoolean())
                         .addAllSickNeighbours(SickNeighbourCodec.encode(sickNeighbours.get()));
         store.ifPresent(it -> response.setStore(it.encode()));
         avoided.forEach(
@@ -134,7 +143,15 @@ public final class ProbeService extends ProbesGrpc.ProbesImplBase {
                         .map(it -> Duration.ofMillis(it - clock.millis())),
                 Duration.ofMillis(Integer.toUnsignedLong(request.getLeastDelayMillis())),
                 names(request.getAvoidedNodesList()),
-                SickNeighbourCodec.decodeSlowServers(names(request.getSlowServersList())));
+                sickNeighboursIn(request));
+    }
+
+    private static List<SickNeighbour> sickNeighboursIn(ProbeRequest request) {
+        return Stream.concat(
+                        SickNeighbourCodec.decodeSlowServers(names(request.getSlowServersList()))
+                                .stream(),
+                        SickNeighbourCodec.decode(names(request.getSickNeighboursList())).stream())
+                .toList();
     }
 
     private static List<String> names(List<String> sent) {

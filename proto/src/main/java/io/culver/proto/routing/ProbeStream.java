@@ -76,7 +76,8 @@ final class ProbeStream {
                 SickNeighbourCodec.decode(response.getSickNeighboursList()),
                 // A late response has an old time.
                 fresh.map(Received::clockOffset)
-                        .filter(_ -> !Slowness.isFailing(delays.median(now))));
+                        .filter(_ -> !Slowness.isFailing(delays.median(now))),
+                fresh.map(it -> it.response.getIsFinalized()));
     }
 
     void close() {

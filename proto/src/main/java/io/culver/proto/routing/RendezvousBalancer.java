@@ -161,6 +161,7 @@ final class RendezvousBalancer extends LoadBalancer {
                 .addAllAvoidedNodes(names(it -> it.state != READY))
                 .addAllAvoidedNodes(ring.routes().passedOver())
                 .addAllSlowServers(SickNeighbourCodec.encodeSlowServers(ring.slowServers()))
+                .addAllSickNeighbours(SickNeighbourCodec.encode(ring.outsidePeers()))
                 .setLeastDelayMillis(Math.toIntExact(leastDelay));
     }
 

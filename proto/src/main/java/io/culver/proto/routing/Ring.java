@@ -2,6 +2,7 @@ package io.culver.proto.routing;
 
 import io.culver.model.AccountId;
 import io.culver.model.Release;
+import io.culver.model.privacy.PrivateNetworks;
 import io.culver.model.probe.SickNeighbour;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -40,6 +41,7 @@ public final class Ring {
     private volatile Optional<InstantSource> clock = Optional.empty();
     private volatile List<String> tooOld = List.of();
     private volatile Supplier<List<SickNeighbour>> slowServers = List::of;
+    private volatile Supplier<List<SickNeighbour>> outsidePeers = List::of;
     private volatile Optional<Introduction> introduction = Optional.empty();
 
     Ring(Set<String> ready, boolean isWeighted) {
@@ -106,6 +108,24 @@ public final class Ring {
 
     List<SickNeighbour> slowServers() {
         return slowServers.get();
+    }
+
+    /** Lets the probes name the peers of this process that are outside the private networks. */
+    public void report(PrivateNetworks networks) {
+        outsidePeers = networks::findings;
+    }
+
+    /** Lets a process without a store learn from the probes whether the upgrade is finalized. */
+    public void followUpgrade(PrivateNetworks networks) {
+        listenToProbes(() ->
+                conditions.values().stream()
+                        .flatMap(it -> it.isFinalized().stream())
+                        .reduce(Boolean::logicalOr)
+                        .ifPresent(networks::learn));
+    }
+
+    List<SickNeighbour> outsidePeers() {
+        return outsidePeers.get();
     }
 
     Optional<Introduction> introduction() {

@@ -46,6 +46,8 @@ final class SickNeighbourCodec {
             case SLOW_RELAY -> SLOW + "relay";
             case SLOW_WEBHOOK -> SLOW + "webhook";
             case NO_SANDBOX -> "sandbox";
+            case UNPROTECTED -> "unprotected";
+            case REFUSED -> "refused";
         };
     }
 }

@@ -21,6 +21,7 @@ class SickNodesTest {
                 Optional.of(store),
                 Map.of(),
                 List.of(),
+                Optional.empty(),
                 Optional.empty());
     }
 

@@ -154,6 +154,7 @@ public final class ClusterRestore {
         Plan plan = manifest.plan();
         try (var cluster = new ClusterSurvey(config)) {
             var _ = cluster.members(); // all are up
+            cluster.requireProtectedStreams();
             manifest.requireCluster(cluster.name(), expected);
             Optional<UUID> restoring = cluster.restoring();
             if (restoring.filter(it -> !it.equals(plan.id())).isPresent()) {

@@ -1,6 +1,7 @@
 package io.culver.standalone.backup;
 
 import io.culver.file.PrivateFiles;
+import io.culver.model.privacy.PrivateNetworks;
 import io.culver.storage.cassandra.AcceptedRisks;
 import io.culver.storage.cassandra.CassandraAccess;
 import io.culver.storage.cassandra.CassandraConfig;
@@ -135,7 +136,11 @@ final class TemporaryCassandra implements AutoCloseable {
 
     CassandraConfig config() {
         var access =
-                new CassandraAccess(Optional.empty(), Optional.of(certificate::context), false);
+                new CassandraAccess(
+                        Optional.empty(),
+                        Optional.of(certificate::context),
+                        false,
+                        PrivateNetworks.loopback());
         return new CassandraConfig(
                 List.of(address),
                 "datacenter1",

@@ -14,4 +14,5 @@ public record LmtpSettings(
         @Property(name = "culver.lmtp.tls-ended-by") String tlsEndedBy,
         @Property(name = "culver.lmtp.xclient-from") String xclientFrom,
         @Property(name = "culver.lmtp.reject-over-quota") boolean rejectOverQuota,
-        @Property(name = "culver.lmtp.relay") String relay) {}
+        @Property(name = "culver.lmtp.relay") String relay,
+        @Property(name = "culver.lmtp.relay-authority") String relayAuthority) {}

@@ -2,6 +2,7 @@ package io.culver.standalone.server;
 
 import io.culver.imap.netty.CertificateFiles;
 import io.culver.model.Secret;
+import io.culver.model.privacy.PrivateNetworks;
 import io.culver.standalone.config.CassandraSettings;
 import io.culver.standalone.config.ConfigurationException;
 import io.culver.storage.cassandra.CassandraAccess;
@@ -22,8 +23,8 @@ final class CassandraAccessFiles {
      *
      * @throws ConfigurationException if a file cannot be used
      */
-    static CassandraAccess access(CassandraSettings settings) {
-        return new CassandraAccess(login(settings), tls(settings), settings.checkHosts());
+    static CassandraAccess access(CassandraSettings settings, PrivateNetworks networks) {
+        return new CassandraAccess(login(settings), tls(settings), settings.checkHosts(), networks);
     }
 
     private static Optional<CassandraAccess.Login> login(CassandraSettings settings) {
@@ -74,7 +75,7 @@ final class CassandraAccessFiles {
             return Optional.empty();
         }
         try {
-            return Optional.of(new CassandraTls(Path.of(settings.authority()), own));
+            return Optional.of(new ClientTls(Path.of(settings.authority()), own));
         } catch (IOException e) {
             throw new ConfigurationException("culver.cassandra: " + e.getMessage(), e);
         }

@@ -62,6 +62,9 @@ public final class ChangedDefaults {
                 notes.add(
                         "searches of bodies fail while no worker for documents can start; if search_attachments_skipped_total has the reason 'start', mend that, or turn off culver.search.attachments");
             }
+            for (String advice : PlainPeers.check(settings)) {
+                notes.add(advice + "; until then, a new or finalized store refuses the connection");
+            }
         }
         return notes;
     }

@@ -76,6 +76,7 @@ public final class CulverServer implements AutoCloseable {
         EarlierFiles.close(process.data());
         ZeroCounters.register(process.role(), process.meters());
         management.start().ifPresent(it -> process.listens("management", it));
+        PlainPeers.watch(process);
         switch (process.role()) {
             case ALL -> startAll();
             case MAILBOX -> mailbox.startNode();
@@ -84,6 +85,7 @@ public final class CulverServer implements AutoCloseable {
             case FRONTEND_HTTP -> HttpRole.start(process, neededNodes(ProcessRole.FRONTEND_HTTP));
             case LMTP -> {
                 Nodes nodes = neededNodes(ProcessRole.LMTP);
+                nodes.ring().followUpgrade(process.networks());
                 frontends.startLmtp(nodes);
                 new MtaQuestions(process).start(nodes);
             }

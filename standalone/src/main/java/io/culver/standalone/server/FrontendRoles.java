@@ -7,6 +7,7 @@ import io.culver.imap.netty.Certificates;
 import io.culver.lmtp.LmtpConfig;
 import io.culver.lmtp.LmtpFrontend;
 import io.culver.lmtp.relay.Relay;
+import io.culver.lmtp.relay.SmtpRelay;
 import io.culver.model.OpId;
 import io.culver.proto.routing.Nodes;
 import io.culver.standalone.config.Settings;
@@ -142,6 +143,8 @@ final class FrontendRoles {
     }
 
     private Relay relay() {
-        return LmtpConfigs.relay(settings.lmtp(), process.clock(), process.slowCalls());
+        return LmtpConfigs.relay(settings.lmtp(), process.networks())
+                .<Relay>map(it -> new SmtpRelay(it, process.clock(), process.slowCalls()))
+                .orElse(Relay.NONE);
     }
 }

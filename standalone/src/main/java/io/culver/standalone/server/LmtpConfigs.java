@@ -2,11 +2,10 @@ package io.culver.standalone.server;
 
 import io.culver.file.PrivateFiles;
 import io.culver.lmtp.LmtpConfig;
-import io.culver.lmtp.relay.Relay;
-import io.culver.lmtp.relay.SmtpRelay;
+import io.culver.lmtp.relay.RelayServer;
 import io.culver.model.DataSize;
 import io.culver.model.NameForm;
-import io.culver.model.probe.SlowCalls;
+import io.culver.model.privacy.PrivateNetworks;
 import io.culver.standalone.config.ConfigurationException;
 import io.culver.standalone.config.FilterSettings;
 import io.culver.standalone.config.LimitSettings;
@@ -17,8 +16,9 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
-import java.time.Clock;
 import java.util.Optional;
+import java.util.function.Supplier;
+import javax.net.ssl.SSLContext;
 
 /** Makes the LMTP server's configuration from {@code culver.lmtp}. */
 final class LmtpConfigs {
@@ -49,14 +49,22 @@ final class LmtpConfigs {
                 FilterConfigs.config(filters, host));
     }
 
-    /** The MTA for mail that Sieve scripts send. */
-    static Relay relay(LmtpSettings settings, Clock clock, SlowCalls slowCalls) {
-        return settings.relay().isEmpty()
-                ? Relay.NONE
-                : new SmtpRelay(
-                        Addresses.parseHost("culver.lmtp.relay", settings.relay()),
-                        clock,
-                        slowCalls);
+    /** The MTA for mail that Sieve scripts and JMAP clients send. */
+    static Optional<RelayServer> relay(LmtpSettings settings, PrivateNetworks networks) {
+        return Optional.of(settings.relay())
+                .filter(it -> !it.isEmpty())
+                .map(it -> Addresses.parseHost("culver.lmtp.relay", it))
+                .map(it -> new RelayServer(it, relayTls(settings.relayAuthority()), networks));
+    }
+
+    private static Optional<Supplier<SSLContext>> relayTls(String authority) {
+        try {
+            return authority.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(new ClientTls(Path.of(authority), Optional.empty()));
+        } catch (IOException e) {
+            throw new ConfigurationException("culver.lmtp.relay-authority: " + e.getMessage(), e);
+        }
     }
 
     private static String hostName() {

@@ -93,12 +93,8 @@ final class MailboxRole {
         var peers = new PeerNodes(nodes, it -> Addresses.isHere(it, address), peerThreads);
         var roster = new Roster(process.introduction().instance(), process.clock());
         var probes = new ProbeService(process.clock());
-        var sensors =
-                new Sensors(
-                        Optional.of(roster),
-                        Optional.of(probes),
-                        ExpectedProcesses.in(settings.management().expectedProcesses()),
-                        process.slowCalls()::servers);
+        probes.reportUpgrade(process.networks()::isFinalized);
+        Sensors sensors = sensors(roster, probes);
         Function<Supplier<Channel>, Surroundings> around =
                 own ->
                         new Surroundings(
@@ -138,6 +134,15 @@ final class MailboxRole {
         start(started, membership::readiness);
     }
 
+    private Sensors sensors(Roster roster, ProbeService probes) {
+        return new Sensors(
+                Optional.of(roster),
+                Optional.of(probes),
+                ExpectedProcesses.in(settings.management().expectedProcesses()),
+                process.slowCalls()::servers,
+                process.networks());
+    }
+
     private static SameStore sameStore(Nodes nodes, Store store) {
         return new SameStore(nodes, store.layout().get(), store.marks().succession());
     }
@@ -175,7 +180,7 @@ final class MailboxRole {
                 own,
                 search,
                 Optional.empty(),
-                Sensors.ofOneProcess(this::sickNeighbours));
+                Sensors.ofOneProcess(this::sickNeighbours, process.networks()));
     }
 
     /** The first verdict tries the sandbox, so that the server's start need not wait for that. */
@@ -195,7 +200,11 @@ final class MailboxRole {
         Store store =
                 closers.add(
                         Stores.open(
-                                settings, process.clock(), tracing.telemetry(), process.meters()));
+                                settings,
+                                process.networks(),
+                                process.clock(),
+                                tracing.telemetry(),
+                                process.meters()));
 
         Registry registry = store.accounts().registry();
         KeyRecord.watch(registry, KeyFile.CREDENTIALS, config.accounts().credentialKeys());
@@ -211,6 +220,7 @@ final class MailboxRole {
                             new SecureRandom());
                     // Only a start that will serve may end the rollback to older releases.
                     store.marks().raiseTo(Release.OLDEST_NEIGHBOUR);
+                    process.networks().learn(!store.marks().release().isBefore(Release.V0_8));
                     MailboxNode opened =
                             MailboxNode.open(
                                     config,
@@ -240,16 +250,14 @@ final class MailboxRole {
     }
 
     private Optional<SubmissionRelay> submissionRelay() {
-        return Optional.of(settings.lmtp().relay())
-                .filter(it -> !it.isEmpty())
-                .map(it -> Addresses.parseHost("culver.lmtp.relay", it))
+        return LmtpConfigs.relay(settings.lmtp(), process.networks())
                 .map(it -> new SmtpSubmission(it, process.slowCalls()));
     }
 
     private NodeSettings ofTopics() {
         return new NodeSettings(
                 settings.expiry().periods(),
-                SpamFilters.open(settings.spam()),
+                SpamFilters.open(settings.spam(), process.networks()),
                 settings.http().outsideAddresses(),
                 settings.throttle().limits(),
                 ImapConfigs.networks(

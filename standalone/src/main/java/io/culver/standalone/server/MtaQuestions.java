@@ -30,7 +30,7 @@ final class MtaQuestions {
     void start(Nodes mailbox) {
         AuthSettings auth = settings.auth();
         if (auth.enabled() || !auth.socket().isEmpty()) {
-            Listener server = servers(mailbox).auth(sasl());
+            Listener server = servers(mailbox).auth(sasl(), process.networks());
             listen(AUTH, server, auth.enabled(), auth.address(), auth.port(), auth.socket());
         }
         LookupSettings lookup = settings.lookup();

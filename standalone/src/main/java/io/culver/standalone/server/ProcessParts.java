@@ -1,5 +1,6 @@
 package io.culver.standalone.server;
 
+import io.culver.model.privacy.PrivateNetworks;
 import io.culver.model.probe.SlowCalls;
 import io.culver.model.share.ProcessorShares;
 import io.culver.proto.routing.Introduction;
@@ -27,6 +28,7 @@ final class ProcessParts {
     private final SecureRandom random = new SecureRandom();
     private final Clock clock;
     private final SlowCalls slowCalls;
+    private final PrivateNetworks networks;
     private final MeterRegistry meters;
     private final Tracing tracing;
     private final Management management;
@@ -38,6 +40,7 @@ final class ProcessParts {
         this.settings = settings;
         this.clock = clock;
         this.slowCalls = new SlowCalls(clock);
+        this.networks = PlainPeers.rule(settings, clock);
         this.meters = settings.context().getBean(MeterRegistry.class);
         this.tracing = Tracing.of(settings.tracing(), settings.server().role(), closers);
         this.management = new Management(settings);
@@ -53,6 +56,10 @@ final class ProcessParts {
     /** Times the calls to the relay. */
     SlowCalls slowCalls() {
         return slowCalls;
+    }
+
+    PrivateNetworks networks() {
+        return networks;
     }
 
     Role role() {

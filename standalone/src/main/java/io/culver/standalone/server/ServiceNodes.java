@@ -50,6 +50,7 @@ final class ServiceNodes {
         ring.introduce(process.introduction());
         ring.probeWith(process.clock());
         ring.report(process.slowCalls()::servers);
+        ring.report(process.networks());
         ManagedChannel channel = build(builder, key, target);
         Reconnection.keepTrying(channel, RECONNECTION, process.random());
         process.closers().add(GrpcServers.closing(channel));

@@ -1,5 +1,6 @@
 package io.culver.standalone.server;
 
+import io.culver.model.privacy.PrivateNetworks;
 import io.culver.node.feature.spam.LearningCommand;
 import io.culver.node.feature.spam.Rspamd;
 import io.culver.node.feature.spam.SpamFilter;
@@ -25,7 +26,7 @@ final class SpamFilters {
      *
      * @throws ConfigurationException if the settings cannot be used
      */
-    static Optional<SpamFilter> open(SpamSettings settings) {
+    static Optional<SpamFilter> open(SpamSettings settings, PrivateNetworks networks) {
         Duration timeout = settings.timeout();
         if (!timeout.isPositive() || timeout.compareTo(LONGEST_TIMEOUT) > 0) {
             throw new ConfigurationException(
@@ -36,7 +37,8 @@ final class SpamFilters {
                     "culver.spam.rspamd and culver.spam.command are both set: give one");
         }
         if (!settings.rspamd().isEmpty()) {
-            return Optional.of(new Rspamd(address(settings.rspamd()), password(settings), timeout));
+            return Optional.of(
+                    new Rspamd(address(settings.rspamd()), password(settings), timeout, networks));
         }
         return settings.command().isEmpty()
                 ? Optional.empty()
@@ -44,7 +46,7 @@ final class SpamFilters {
     }
 
     /** Errors do not repeat the text, which may have a password. */
-    private static URI address(String text) {
+    static URI address(String text) {
         String advice =
                 "culver.spam.rspamd: give the URL of Rspamd's controller without a password, such as http://127.0.0.1:11334";
         try {

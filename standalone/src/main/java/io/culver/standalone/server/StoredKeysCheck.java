@@ -2,6 +2,7 @@ package io.culver.standalone.server;
 
 import io.culver.mailbox.store.encryption.KeyRows;
 import io.culver.mailbox.store.encryption.codec.KeyCodec;
+import io.culver.model.privacy.PrivateNetworks;
 import io.culver.node.admin.encryption.EncryptionStart;
 import io.culver.node.admin.keys.KeyFile;
 import io.culver.node.admin.keys.KeyRecord;
@@ -15,6 +16,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /**
  * Compares the keys of a configuration with those that its Cassandra keyspace needs, and checks the
@@ -56,7 +58,8 @@ public final class StoredKeysCheck {
                             Stores.encryption(settings, Clock.systemUTC()).keys().inFile(),
                             "the store");
                     return "no key that the store has recorded is missing"
-                            + describe(cluster.checkNodes(settings.cassandra().awaitRestore()));
+                            + describe(cluster.checkNodes(settings.cassandra().awaitRestore()))
+                            + outsideNodes(config);
                 } catch (UnreachableStoreException away) {
                     if (attempt == ATTEMPTS) {
                         return "the keys were NOT compared with the store, and its nodes were not checked: "
@@ -75,6 +78,15 @@ public final class StoredKeysCheck {
         return "\nWARNING: "
                 + String.join("\nWARNING: ", faults)
                 + "\nCulver starts all the same, as the keyspace is not new. Until these faults are mended, 'cluster check' says DEGRADED, and the critical alert CulverCassandraUnfit fires";
+    }
+
+    /** Only now all nodes are known, and not just the contact points. */
+    private static String outsideNodes(CassandraConfig config) {
+        return config.access().networks().findings().stream()
+                .map(it ->
+                        "\nWARNING: %s is outside %s, and has no TLS"
+                                .formatted(it.name(), PrivateNetworks.SETTING))
+                .collect(Collectors.joining());
     }
 
     private static void requireAll(KeyRecord stored, Settings settings) {

@@ -6,6 +6,7 @@ import io.culver.mailbox.store.embedded.EmbeddedStore;
 import io.culver.mailbox.store.encryption.EncryptionConfig;
 import io.culver.mailbox.store.memory.MemoryStore;
 import io.culver.model.DataSize;
+import io.culver.model.privacy.PrivateNetworks;
 import io.culver.node.NodeCatalogue;
 import io.culver.standalone.config.CassandraSettings;
 import io.culver.standalone.config.ConfigurationException;
@@ -25,10 +26,10 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Opens the store that {@code culver.store} names. */
 public final class Stores {
@@ -38,7 +39,7 @@ public final class Stores {
     static void check(Settings settings) {
         var _ = scrubInterval(settings);
         if (StoreKind.parse(settings.server().store()) == StoreKind.CASSANDRA) {
-            var _ = config(settings.cassandra());
+            var _ = cassandra(settings);
         }
     }
 
@@ -54,7 +55,8 @@ public final class Stores {
 
     static Optional<CassandraConfig> cassandra(Settings settings) {
         return StoreKind.parse(settings.server().store()) == StoreKind.CASSANDRA
-                ? Optional.of(config(settings.cassandra()))
+                ? Optional.of(
+                        config(settings.cassandra(), PlainPeers.rule(settings, Clock.systemUTC())))
                 : Optional.empty();
     }
 
@@ -84,12 +86,16 @@ public final class Stores {
     }
 
     static Store open(
-            Settings settings, Clock clock, OpenTelemetry telemetry, MeterRegistry meters) {
+            Settings settings,
+            PrivateNetworks networks,
+            Clock clock,
+            OpenTelemetry telemetry,
+            MeterRegistry meters) {
         EncryptionConfig encryption = encryption(settings, clock);
         return switch (StoreKind.parse(settings.server().store())) {
             case EMBEDDED -> embedded(settings, encryption);
             case CASSANDRA -> {
-                CassandraConfig config = config(settings.cassandra());
+                CassandraConfig config = config(settings.cassandra(), networks);
                 if (settings.cassandra().awaitRestore()) {
                     var _ = StoreWait.open(() -> requireRestored(config));
                 }
@@ -132,17 +138,19 @@ public final class Stores {
         return interval;
     }
 
-    private static CassandraConfig config(CassandraSettings settings) {
-        List<InetSocketAddress> contactPoints = new ArrayList<>();
-        for (String point : settings.contactPoints().split(",", -1)) {
-            contactPoints.add(
-                    Addresses.parseHost("culver.cassandra.contact-points", point.strip()));
-        }
+    static List<InetSocketAddress> contactPoints(CassandraSettings settings) {
+        return Stream.of(settings.contactPoints().split(",", -1))
+                .map(it -> Addresses.parseHost("culver.cassandra.contact-points", it.strip()))
+                .toList();
+    }
+
+    private static CassandraConfig config(CassandraSettings settings, PrivateNetworks networks) {
+        List<InetSocketAddress> contactPoints = contactPoints(settings);
         try {
             return CassandraConfig.of(contactPoints, settings.datacenter())
                     .withKeyspace(settings.keyspace(), settings.replicationFactor())
                     .with(
-                            CassandraAccessFiles.access(settings),
+                            CassandraAccessFiles.access(settings, networks),
                             new AcceptedRisks(
                                     settings.allowSeveralDatacenters(),
                                     settings.allowPeriodicSync()));

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.culver.model.Secret;
+import io.culver.model.privacy.PrivateNetworks;
 import io.culver.storage.cassandra.AcceptedRisks;
 import io.culver.storage.cassandra.CassandraAccess;
 import io.culver.storage.cassandra.CassandraConfig;
@@ -26,7 +27,8 @@ class LoaderTest {
                                             new CassandraAccess.Login(
                                                     "culver", () -> Secret.of(PASSWORD))),
                                     Optional.empty(),
-                                    true),
+                                    true,
+                                    PrivateNetworks.loopback()),
                             new AcceptedRisks(false, false));
 
     @Test

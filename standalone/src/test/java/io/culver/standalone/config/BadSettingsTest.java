@@ -47,6 +47,8 @@ class BadSettingsTest {
                     mailbox: {retention: 14 days}     | mailbox.retention is 14 days: give a time such as
                     mailbox: {retention: 14}          | mailbox.retention is 14: give a time such as
                     expiry: {trash: 0d}               | expiry.trash: not a number of days: 0d (give 1d to
+                    private-networks: lan | private-networks: not a network: lan
+                    lmtp: {relay: "localhost:25", relay-authority: x} | lmtp.relay-authority: cannot use authority x: no such file
                     spam: {rspamd: "localhost:11334"} | spam.rspamd: give the URL of Rspamd's controller
                     spam: {rspamd: "http://127.0.0.1", command: x}       | spam.command are both set
                     spam: {rspamd: "http://127.0.0.1", password-file: x} | spam.password-file: cannot read x

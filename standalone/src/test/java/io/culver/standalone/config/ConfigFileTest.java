@@ -39,6 +39,9 @@ class ConfigFileTest {
                     Duration.ofMinutes(2),
                     "");
 
+    private static final ServerSettings DEFAULT_SERVER =
+            new ServerSettings("all", "embedded", "data", true, "127.0.0.0/8, ::1");
+
     private static final String ALL =
             """
             culver:
@@ -46,6 +49,7 @@ class ConfigFileTest {
               store: cassandra
               data: /srv
               warm-up: false
+              private-networks: 10.0.0.0/8
               imap: {address: "::1", port: 1, tls-port: 2, certificate: c, key: k, certificates: d, forward-secrecy-only: true, insecure-plaintext-login: true, literal-plus: false, unauthenticate: false, i18nlevel: true, proxy-protocol-from: "::2", tls-ended-by: "::3", client-address-from: "::4", drain-seconds: 5, drain-per-second: 7, heartbeat: 20s, hidden-capabilities: ID}
               lmtp:
                 enabled: true
@@ -57,6 +61,7 @@ class ConfigFileTest {
                 xclient-from: x
                 reject-over-quota: true
                 relay: r
+                relay-authority: ra
               http: {enabled: true, address: ha, port: 443, certificate: hc, key: hk, trusted-proxies: tp, calls-per-second: 5, private-targets: pt,
                 shortest-retention: 1d, longest-retention: 2d}
               holds: {four-eyes: false}
@@ -144,7 +149,7 @@ class ConfigFileTest {
     @Test
     void defaultsBind() {
         try (Settings settings = Settings.of(Map.of())) {
-            assertEquals(new ServerSettings("all", "embedded", "data", true), settings.server());
+            assertEquals(DEFAULT_SERVER, settings.server());
             assertEquals(DEFAULT_IMAP, settings.imap());
             assertEquals(
                     new LoginSettings("PLAIN, EXTERNAL, OAUTHBEARER, XOAUTH2", "", "", ""),
@@ -187,7 +192,7 @@ class ConfigFileTest {
                     settings.search());
             assertEquals(
                     new OidcSettings(
-                            "", "", "", "", "", "", "email", "", false, false, true, "never", "",
+                            "", "", "", "", "", "", "email", "", false, true, true, "never", "",
                             ""),
                     settings.oidc());
             assertDefaultsOfLdap(settings);
@@ -214,7 +219,7 @@ class ConfigFileTest {
     void defaultsOfDeliveryBind() {
         try (Settings settings = Settings.of(Map.of())) {
             assertEquals(
-                    new LmtpSettings(false, "127.0.0.1", 1024, "", "", "", "", false, ""),
+                    new LmtpSettings(false, "127.0.0.1", 1024, "", "", "", "", false, "", ""),
                     settings.lmtp());
             assertEquals(
                     new Pop3Settings(false, 1110, 1995, "%08Xu%08Xv", "", false), settings.pop3());
@@ -308,7 +313,8 @@ class ConfigFileTest {
                         "ID"),
                 settings.imap());
         assertEquals(
-                new LmtpSettings(true, "l", 9, "s", "p", "t", "x", true, "r"), settings.lmtp());
+                new LmtpSettings(true, "l", 9, "s", "p", "t", "x", true, "r", "ra"),
+                settings.lmtp());
         assertEquals(
                 new HttpSettings(
                         true,
@@ -341,7 +347,8 @@ class ConfigFileTest {
         assertEquals(ConfigFile.defaults().keySet(), values.keySet());
         try (Settings settings = Settings.of(values)) {
             assertEquals(
-                    new ServerSettings("mailbox", "cassandra", "/srv", false), settings.server());
+                    new ServerSettings("mailbox", "cassandra", "/srv", false, "10.0.0.0/8"),
+                    settings.server());
             assertFrontEnds(settings);
             assertEquals(
                     new AccountSettings("example.org", 12, 3, Duration.ofHours(2)),

@@ -4,9 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.file.FileHandles;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What {@code serve --check} names before an upgrade. */
 class ChangedDefaultsTest {
@@ -79,6 +82,27 @@ class ChangedDefaultsTest {
                 "keepCredentials",
                 ChangedDefaults.of(
                         Map.of("culver.http.enabled", true, DOCUMENTS, false), false, PLENTY));
+    }
+
+    /** The addresses are only judged. */
+    @ParameterizedTest
+    @CsvSource({
+        "lmtp,    lmtp.relay,               192.0.2.1:25,           relay 192.0.2.1",
+        "mailbox, lmtp.relay,               192.0.2.1:25,           relay 192.0.2.1",
+        "mailbox, spam.rspamd,              http://192.0.2.1:11334, rspamd 192.0.2.1",
+        "mailbox, cassandra.contact-points, 192.0.2.1:9042,         cassandra 192.0.2.1",
+        "lmtp,    auth.address,             0.0.0.0,                culver.auth.address 0.0.0.0"
+    })
+    void namesAPeerUnlessItsNetworkIsPrivate(String role, String key, String value, String peer) {
+        Map<String, Object> values =
+                new HashMap<>(Map.of("culver.role", role, "culver." + key, value));
+        values.put("culver.store", "cassandra");
+        values.put("culver.auth.enabled", true);
+        values.put("culver.sieve.redirect-sender", "sender");
+        assertNames(peer, ChangedDefaults.of(values, true, PLENTY));
+
+        values.put("culver.private-networks", "127.0.0.1, 192.0.2.0/24");
+        assertEquals(List.of(), ChangedDefaults.of(values, true, PLENTY));
     }
 
     private static void assertNames(String text, List<String> notes) {

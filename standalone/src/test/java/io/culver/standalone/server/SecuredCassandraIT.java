@@ -259,7 +259,11 @@ class SecuredCassandraIT {
         changes.forEach((key, value) -> keys.put("culver.cassandra." + key, value));
         try (Settings settings = Settings.of(keys)) {
             return Stores.open(
-                    settings, Clock.systemUTC(), OpenTelemetry.noop(), new SimpleMeterRegistry());
+                    settings,
+                    PlainPeers.rule(settings, Clock.systemUTC()),
+                    Clock.systemUTC(),
+                    OpenTelemetry.noop(),
+                    new SimpleMeterRegistry());
         }
     }
 }

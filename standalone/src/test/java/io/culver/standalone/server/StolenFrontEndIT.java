@@ -20,6 +20,7 @@ import io.culver.model.login.Credential;
 import io.culver.model.login.Identity;
 import io.culver.model.login.LoginClient;
 import io.culver.model.login.LoginRequest;
+import io.culver.model.privacy.PrivateNetworks;
 import io.culver.node.admin.account.SetPassword;
 import io.culver.proto.IdCodec;
 import io.culver.proto.LoginCodec;
@@ -266,6 +267,7 @@ class StolenFrontEndIT {
                 Store store =
                         Stores.open(
                                 settings,
+                                PrivateNetworks.loopback(),
                                 Clock.systemUTC(),
                                 OpenTelemetry.noop(),
                                 new SimpleMeterRegistry())) {

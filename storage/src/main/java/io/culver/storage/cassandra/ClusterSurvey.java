@@ -9,7 +9,9 @@ import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import com.datastax.oss.driver.api.core.metadata.Node;
 import io.culver.model.Octets;
 import io.culver.model.Release;
+import io.culver.model.privacy.PrivateNetworks;
 import io.culver.storage.UnusableStoreException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Instant;
 import java.util.Comparator;
@@ -44,6 +46,13 @@ public final class ClusterSurvey implements AutoCloseable {
     private static final String REGISTRY_ROW =
             """
             SELECT value FROM registry WHERE section = ? AND name = ?
+            """;
+
+    /** Releases of Cassandra differ in the name. */
+    private static final String INTERNODE_ENCRYPTION =
+            """
+            SELECT value FROM system_views.settings
+             WHERE name IN ('server_encryption_options.internode_encryption', 'server_encryption_options_internode_encryption')
             """;
 
     private static final String VERSIONS = "schema_version";
@@ -144,6 +153,7 @@ public final class ClusterSurvey implements AutoCloseable {
                         .map(InetSocketAddress::getAddress)
                         .orElseThrow()
                         .getHostAddress();
+        config.access().require(node);
         try {
             Row row =
                     Answers.execute(session, SimpleStatement.newInstance(DIRECTORIES).setNode(node))
@@ -158,6 +168,27 @@ public final class ClusterSurvey implements AutoCloseable {
         } catch (DriverException e) {
             throw new StartFailure(config, e).whileOpening();
         }
+    }
+
+    /**
+     * Fails if {@code sstableloader} would stream mail in plain outside the private networks. It
+     * uses the port on which the nodes call each other, which the TLS of clients does not cover.
+     */
+    public void requireProtectedStreams() {
+        for (Node node : nodes().toList()) {
+            InetAddress address = node.getBroadcastAddress().orElseThrow().getAddress();
+            if (!config.access().networks().contains(address) && !encryptsStreams(node)) {
+                throw new UnusableStoreException(
+                        "the loader would send mail in plain to Cassandra node %s: add its network to %s, or set internode_encryption: all in its cassandra.yaml"
+                                .formatted(address.getHostAddress(), PrivateNetworks.SETTING));
+            }
+        }
+    }
+
+    private boolean encryptsStreams(Node node) {
+        var select = SimpleStatement.newInstance(INTERNODE_ENCRYPTION).setNode(node);
+        return read(() -> Answers.execute(session, select).all()).stream()
+                .anyMatch(it -> "all".equalsIgnoreCase(it.getString("value")));
     }
 
     /** Versions of Cassandra write a list as {@code [a, b]} or as {@code ["a","b"]}. */

@@ -2,6 +2,7 @@ package io.culver.storage.cassandra;
 
 import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.CqlSessionBuilder;
+import com.datastax.oss.driver.api.core.DriverException;
 import com.datastax.oss.driver.api.core.ProtocolVersion;
 import com.datastax.oss.driver.api.core.config.DefaultDriverOption;
 import com.datastax.oss.driver.api.core.config.DriverConfigLoader;
@@ -9,7 +10,15 @@ import com.datastax.oss.driver.api.core.metadata.NodeStateListener;
 import com.datastax.oss.driver.internal.core.context.InternalDriverContext;
 import com.datastax.oss.driver.internal.core.session.throttling.ConcurrencyLimitingRequestThrottler;
 import com.datastax.oss.driver.internal.core.specex.NoSpeculativeExecutionPolicy;
+import io.culver.model.Release;
+import io.culver.model.privacy.NotPrivateException;
+import io.culver.storage.UnusableStoreException;
+import io.culver.storage.cassandra.netty.GatedSessionBuilder;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
@@ -73,6 +82,9 @@ final class Connector {
 
     private final CassandraConfig config;
 
+    /** Whether a node was kept out for its address. */
+    private volatile boolean hasRefused;
+
     Connector(CassandraConfig config) {
         this.config = config;
     }
@@ -82,7 +94,72 @@ final class Connector {
      * change would wait a second for further ones.
      */
     CqlSession connectToChangeTheSchema() {
-        return connect(builder(false));
+        if (!config.access().networks().knowsStage()) {
+            Optional<CqlSession> session = connectToPrivateNodes();
+            if (session.isPresent() && !hasRefused) {
+                return session.get();
+            }
+            // Only the keyspace knows its stage. So if no contact point is private, one must be
+            // asked all the same: it gets the login, but no mail.
+            learnStage(session.orElseGet(this::connectToContactPoints));
+        }
+        return connect(builder(false, this::pass));
+    }
+
+    /** Empty if that fails, and a node was kept out. */
+    private Optional<CqlSession> connectToPrivateNodes() {
+        try {
+            return Optional.of(connect(builder(false, this::pass)));
+        } catch (UnusableStoreException failure) {
+            if (!hasRefused) {
+                throw failure;
+            }
+            return Optional.empty();
+        }
+    }
+
+    private CqlSession connectToContactPoints() {
+        List<InetAddress> points =
+                ContactPoints.lookUp(config.contactPoints()).stream()
+                        .map(InetSocketAddress::getAddress)
+                        .toList();
+        return connect(
+                builder(
+                        false,
+                        node -> {
+                            if (!points.contains(node)) {
+                                pass(node);
+                            }
+                        }));
+    }
+
+    /**
+     * Finds out whether nodes outside the private networks are still tolerated. A keyspace in use
+     * can do without some of them; a new one is refused.
+     */
+    private void learnStage(CqlSession session) {
+        try (session) {
+            var versions = new SchemaVersionTable(session, new Keyspace(config.keyspace()));
+            boolean isNew = !versions.isInUse();
+            int mark = SchemaMigrator.markOf(Release.V0_8);
+            config.access().networks().learn(isNew || versions.find(mark).isPresent());
+            if (isNew) {
+                session.getMetadata().getNodes().values().stream()
+                        .filter(it -> config.localDatacenter().equals(it.getDatacenter()))
+                        .forEach(config.access()::require);
+            }
+        } catch (DriverException e) {
+            throw new StartFailure(config, e).whileOpening();
+        }
+    }
+
+    private void pass(InetAddress node) throws NotPrivateException {
+        try {
+            config.access().requireNow(node);
+        } catch (NotPrivateException e) {
+            hasRefused = true;
+            throw e;
+        }
     }
 
     /**
@@ -92,7 +169,10 @@ final class Connector {
      */
     CqlSession connectToKeyspace(NodeStateListener nodes) {
         CqlSession session =
-                connect(builder(true).withKeyspace(config.keyspace()).addNodeStateListener(nodes));
+                connect(
+                        builder(true, this::pass)
+                                .withKeyspace(config.keyspace())
+                                .addNodeStateListener(nodes));
         var driver = (InternalDriverContext) session.getContext();
         long period = NODE_REFRESH.toSeconds();
         // This executor ends with the session.
@@ -106,10 +186,10 @@ final class Connector {
         return session;
     }
 
-    private CqlSessionBuilder builder(boolean isFollowingSchema) {
+    private CqlSessionBuilder builder(boolean isFollowingSchema, GatedSessionBuilder.Gate gate) {
         CassandraAccess access = config.access();
         CqlSessionBuilder builder =
-                CqlSession.builder()
+                new GatedSessionBuilder(gate)
                         .addContactPoints(ContactPoints.lookUp(config.contactPoints()))
                         .withLocalDatacenter(config.localDatacenter())
                         .withLocalDatacenter(SCAN, config.localDatacenter())

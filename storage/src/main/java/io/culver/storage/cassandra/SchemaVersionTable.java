@@ -86,6 +86,13 @@ final class SchemaVersionTable {
         }
     }
 
+    /** Whether the keyspace was created, with its marks, and is no unfinished restore. */
+    boolean isInUse() {
+        return hasAny()
+                && find(1).filter(Work::isDone).isPresent()
+                && find(SchemaMigrator.RESTORING).isEmpty();
+    }
+
     static SimpleStatement select(Keyspace keyspace, int version) {
         return SimpleStatement.newInstance(keyspace.qualify(SELECT), version)
                 .setConsistencyLevel(ConsistencyLevel.LOCAL_SERIAL)

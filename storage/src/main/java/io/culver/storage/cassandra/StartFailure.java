@@ -7,6 +7,7 @@ import com.datastax.oss.driver.api.core.UnsupportedProtocolVersionException;
 import com.datastax.oss.driver.api.core.auth.AuthenticationException;
 import com.datastax.oss.driver.api.core.connection.ClosedConnectionException;
 import com.datastax.oss.driver.api.core.servererrors.QueryValidationException;
+import io.culver.model.privacy.NotPrivateException;
 import io.culver.storage.UnreachableStoreException;
 import io.culver.storage.UnusableStoreException;
 import java.net.UnknownHostException;
@@ -56,9 +57,18 @@ final class StartFailure {
     private boolean isLasting() {
         return first(AuthenticationException.class).filter(it -> !isUndecided(it)).isPresent()
                 || first(SSLException.class).filter(it -> !isInterrupted(it)).isPresent()
+                || isKeptOutOfAll()
                 || first(InvalidKeyspaceException.class).isPresent()
                 || first(QueryValidationException.class).filter(it -> !isUndecided(it)).isPresent()
                 || first(UnsupportedProtocolVersionException.class).isPresent();
+    }
+
+    private boolean isKeptOutOfAll() {
+        return causes.stream()
+                        .filter(it ->
+                                it.getCause() == null && !(it instanceof AllNodesFailedException))
+                        .allMatch(NotPrivateException.class::isInstance)
+                && first(NotPrivateException.class).isPresent();
     }
 
     /** A node cannot check passwords or permissions while too few others are up that have them. */
@@ -77,6 +87,9 @@ final class StartFailure {
     private String reason() {
         return first(AuthenticationException.class)
                 .map(refusal -> "refuses the login: " + refusal.getMessage())
+                .or(() ->
+                        first(NotPrivateException.class)
+                                .map(it -> "is not called: " + it.getMessage()))
                 .or(() -> first(SSLException.class).map(StartFailure::ofTls))
                 .or(() ->
                         first(ClosedConnectionException.class)

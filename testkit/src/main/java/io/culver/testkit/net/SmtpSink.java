@@ -11,9 +11,11 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
+import javax.net.ssl.SSLContext;
 
 /** An MTA on loopback that keeps the mail that it gets, and replies as a test wants. */
 public final class SmtpSink implements AutoCloseable {
@@ -32,6 +34,7 @@ public final class SmtpSink implements AutoCloseable {
     private final Map<String, Supplier<String>> replies = new ConcurrentHashMap<>();
     private final List<Mail> accepted = new CopyOnWriteArrayList<>();
     private final List<Socket> clients = new CopyOnWriteArrayList<>();
+    private volatile Optional<SSLContext> tls = Optional.empty();
 
     /**
      * An accepted message.
@@ -66,6 +69,11 @@ public final class SmtpSink implements AutoCloseable {
         replies.put(step, reply);
     }
 
+    /** Offers STARTTLS from now on. RFC 3207 */
+    public void offerTls(SSLContext context) {
+        tls = Optional.of(context);
+    }
+
     /** Accepts everything again. */
     public void recover() {
         replies.clear();
@@ -89,25 +97,33 @@ public final class SmtpSink implements AutoCloseable {
 
     private void serve(Socket client) {
         try (client) {
-            var in = new BufferedReader(new InputStreamReader(client.getInputStream(), UTF_8));
-            String mail = "";
-            String rcpt = "";
             send(client, replyAt(GREETING, "220 sink.example.net"));
-            for (String line = in.readLine(); line != null; line = in.readLine()) {
-                boolean isNested = line.startsWith("MAIL") && !mail.isEmpty();
-                String reply = isNested ? "503 5.5.1 Nested MAIL" : replyAt(line, usualReply(line));
-                if (reply.startsWith("250")) {
-                    mail = line.startsWith("MAIL") ? line : line.equals("RSET") ? "" : mail;
-                    rcpt = line.startsWith("RCPT") ? line : rcpt;
-                }
-                send(client, reply);
-                if (reply.startsWith("354")) {
-                    send(client, take(new Mail(mail, rcpt, message(in))));
-                    mail = "";
-                }
-            }
+            converse(client);
         } catch (IOException e) {
             // The client has gone, or the test wants the connection closed.
+        }
+    }
+
+    private void converse(Socket client) throws IOException {
+        var in = new BufferedReader(new InputStreamReader(client.getInputStream(), UTF_8));
+        String mail = "";
+        String rcpt = "";
+        for (String line = in.readLine(); line != null; line = in.readLine()) {
+            boolean isNested = line.startsWith("MAIL") && !mail.isEmpty();
+            String reply = isNested ? "503 5.5.1 Nested MAIL" : replyAt(line, usualReply(line));
+            if (reply.startsWith("250")) {
+                mail = line.startsWith("MAIL") ? line : line.equals("RSET") ? "" : mail;
+                rcpt = line.startsWith("RCPT") ? line : rcpt;
+            }
+            send(client, reply);
+            if (reply.startsWith("220")) {
+                converse(tls.orElseThrow().getSocketFactory().createSocket(client, null, true));
+                return;
+            }
+            if (reply.startsWith("354")) {
+                send(client, take(new Mail(mail, rcpt, message(in))));
+                mail = "";
+            }
         }
     }
 
@@ -123,7 +139,10 @@ public final class SmtpSink implements AutoCloseable {
         if (command.startsWith("EHLO")) {
             var lines = new StringBuilder("250-sink.example.net\r\n");
             extensions.forEach(it -> lines.append("250-").append(it).append("\r\n"));
-            return lines + "250 HELP";
+            return lines + (tls.isPresent() ? "250 STARTTLS" : "250 HELP");
+        }
+        if (command.equals("STARTTLS") && tls.isPresent()) {
+            return "220 Ready";
         }
         return command.equals("DATA") ? "354 Continue" : command.equals("QUIT") ? "221" : "250 OK";
     }

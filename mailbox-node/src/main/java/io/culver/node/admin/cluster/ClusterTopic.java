@@ -97,7 +97,8 @@ public record ClusterTopic(
 
     @Override
     public List<Round> rounds() {
-        return untuned.map(UntunedTables::round).stream().toList();
+        return Stream.concat(Stream.of(upgrade.round()), untuned.map(UntunedTables::round).stream())
+                .toList();
     }
 
     private static HealthCheck healthOf(

@@ -17,7 +17,8 @@ import io.culver.node.frame.api.Right;
         text = {
             "Ends the rollback to the last release, and lets Culver use the formats of this one. Also for one process.",
             "It cannot be undone: earlier releases refuse the store afterwards, and its later backups and packs.",
-            "It is refused while a process is older, or a mailbox or search node does not answer. Finalize a standby before its primary."
+            "It is refused while a process is older, or a mailbox or search node does not answer. Finalize a standby before its primary.",
+            "It is also refused while a process needs a connection without verified TLS outside culver.private-networks."
         })
 public record FinalizeUpgrade() implements Operation<ClusterTopic, FinalizeUpgrade.Finalized> {
     /**

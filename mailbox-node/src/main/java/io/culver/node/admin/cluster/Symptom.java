@@ -8,10 +8,10 @@ import java.util.Optional;
  * A part that is there, but slow or wrong.
  *
  * @param part {@code mailbox}, {@code search}, {@code cassandra}, {@code store}, {@code bucket},
- *     {@code ldap}, {@code relay}, {@code webhook}, {@code key}, {@code front-end}, {@code spool}
- *     or {@code index}
- * @param name of the node, bucket, receiver or process, or the setting and fingerprint of a key;
- *     empty for the other parts
+ *     {@code ldap}, {@code relay}, {@code webhook}, {@code key}, {@code front-end}, {@code spool},
+ *     {@code index} or {@code peer}
+ * @param name of the node, bucket, receiver, peer or process, or the setting and fingerprint of a
+ *     key; empty for the other parts
  * @param millis the delay, or how far the clock is ahead; otherwise 0
  * @param by a process that avoids the node, the error for which the store cannot write, or the
  *     feature that the kernel lacks
@@ -31,7 +31,9 @@ public record Symptom(
         READ_ONLY,
         FULL,
         FAILED_WRITE,
-        UNCONFINED
+        UNCONFINED,
+        UNPROTECTED,
+        REFUSED
     }
 
     static Symptom of(Kind kind, String part, String name, Duration time, boolean passedOver) {
@@ -46,7 +48,7 @@ public record Symptom(
     public String subject() {
         return switch (part) {
             case "mailbox", "search", "cassandra" -> (part + " node " + name).strip();
-            case "front-end" -> name;
+            case "front-end", "peer" -> name;
             default -> (part + " " + name).strip();
         };
     }
@@ -75,6 +77,10 @@ public record Symptom(
                     case UNCONFINED ->
                             "its workers read documents unconfined, as %s is unavailable"
                                     .formatted(by.orElse(""));
+                    case UNPROTECTED ->
+                            "outside culver.private-networks, without verified TLS; mail or passwords are exposed";
+                    case REFUSED ->
+                            "outside culver.private-networks, without verified TLS; its connections are refused";
                     case CLOCK -> "its clock is " + time() + (millis > 0 ? " ahead" : " behind");
                 };
         return subject() + ": " + state + (passedOver ? "; passed over" : "");

@@ -124,8 +124,7 @@ record Symptoms(
         missingKeys
                 .get()
                 .forEach(it -> own.add(new SickNeighbour(SickNeighbour.Kind.MISSING_KEY, it)));
-        own.addAll(process.sensors().slowServers().get());
-        callers().forEach(it -> own.addAll(it.slowServers()));
+        own.addAll(process.sensors().sickNeighbours());
         return List.copyOf(own);
     }
 
@@ -145,6 +144,8 @@ record Symptoms(
             case SLOW_RELAY -> Symptom.of(Kind.SLOW, "relay", name, Duration.ZERO, false);
             case SLOW_WEBHOOK -> Symptom.of(Kind.SLOW, "webhook", name, Duration.ZERO, false);
             case NO_SANDBOX -> unconfined("", sick);
+            case UNPROTECTED -> Symptom.of(Kind.UNPROTECTED, "peer", name, Duration.ZERO, false);
+            case REFUSED -> Symptom.of(Kind.REFUSED, "peer", name, Duration.ZERO, false);
         };
     }
 
@@ -181,13 +182,9 @@ record Symptoms(
         return found;
     }
 
-    private List<ProbeService.Report> callers() {
-        return process.sensors().probes().map(ProbeService::callers).orElse(List.of());
-    }
-
     /** Nodes are callers too, but are known better by the names in the rings. */
     private List<ProbeService.Report> frontEnds() {
-        return callers().stream()
+        return process.sensors().callers().stream()
                 .filter(it ->
                         !it.name().startsWith(MAILBOX + " ") && !it.name().startsWith(SEARCH + " "))
                 .sorted(Comparator.comparing(ProbeService.Report::name))

@@ -2,15 +2,20 @@ package io.culver.node.admin.cluster;
 
 import io.culver.mailbox.handover.Roster;
 import io.culver.mailbox.peer.Peers;
+import io.culver.mailbox.round.Round;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Release;
 import io.culver.model.Version;
+import io.culver.model.privacy.PrivateNetworks;
+import io.culver.model.probe.SickNeighbour;
 import io.culver.node.frame.api.Surroundings;
 import io.culver.node.frame.grpc.OperationsClient;
 import io.culver.proto.routing.Nodes;
+import io.culver.proto.routing.ProbeService;
 import io.culver.storage.StoreMarks;
 import io.grpc.Channel;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,6 +26,8 @@ import java.util.stream.Stream;
  * release, which can therefore be started again. ADR 0117
  */
 public record Upgrade(StoreMarks marks, Peers peers, Surroundings process, OtherSite otherSite) {
+    private static final Duration BETWEEN_READS = Duration.ofSeconds(5);
+
     /** The standby of this site, or its primary. */
     public interface OtherSite {
         /** Why this site must wait for the other one. */
@@ -55,7 +62,26 @@ public record Upgrade(StoreMarks marks, Peers peers, Surroundings process, Other
         }
         // Also completes the marks of an attempt that was interrupted.
         marks.raiseTo(Release.latest());
+        process.sensors().networks().learn(true);
         return isDue;
+    }
+
+    /** Notices that another node has finalized the upgrade. From then on, it reads nothing. */
+    Round round() {
+        PrivateNetworks networks = process.sensors().networks();
+        return Round.every(
+                        BETWEEN_READS,
+                        "upgrade",
+                        _ -> networks.learn(networks.isFinalized() || hasMark()))
+                .urgent();
+    }
+
+    private boolean hasMark() {
+        try {
+            return isFinalized();
+        } catch (MailException _) {
+            return false; // the verdict reports a store that fails
+        }
     }
 
     private boolean isFinalized() {
@@ -91,7 +117,32 @@ public record Upgrade(StoreMarks marks, Peers peers, Surroundings process, Other
                 .map(Upgrade::older)
                 .or(this::absentMailboxNode)
                 .or(() -> searchNodes.stream().flatMap(it -> obstacleOf(it).stream()).findFirst())
-                .or(() -> roster.flatMap(Upgrade::unseenProcess));
+                .or(() -> roster.flatMap(Upgrade::unseenProcess))
+                .or(this::unprotectedPeer)
+                .or(() -> roster.flatMap(this::unheardFrontEnd));
+    }
+
+    /** Its connections would be refused afterwards. Each process reports its own. */
+    private Optional<String> unprotectedPeer() {
+        return process.sensors().sickNeighbours().stream()
+                .filter(it -> it.kind() == SickNeighbour.Kind.UNPROTECTED)
+                .sorted()
+                .findFirst()
+                .map(it ->
+                        "%s is outside the private networks, and has no verified TLS: add its network to %s, or protect the connection, and restart that process"
+                                .formatted(it.name(), PrivateNetworks.SETTING));
+    }
+
+    /** One that hangs, or has just connected, may have such a peer. */
+    private Optional<String> unheardFrontEnd(Roster roster) {
+        List<String> heard =
+                process.sensors().callers().stream().map(ProbeService.Report::name).toList();
+        return roster.members().stream()
+                .filter(it -> it.role().equals("lmtp"))
+                .map(it -> it.role() + " " + it.name())
+                .filter(it -> !heard.contains(it))
+                .findFirst()
+                .map(it -> it + " has not reported its connections: wait some seconds, or stop it");
     }
 
     private static String older(Roster.Member process) {

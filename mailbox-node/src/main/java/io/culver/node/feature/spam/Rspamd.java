@@ -1,23 +1,14 @@
 package io.culver.node.feature.spam;
 
 import io.culver.model.DataSize;
-import io.culver.proto.log.LogText;
+import io.culver.model.privacy.PrivateNetworks;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.InterruptedIOException;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CancellationException;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.regex.Pattern;
 
 /** Teaches Rspamd, by {@code /learnspam} and {@code /learnham} of its controller. */
@@ -33,32 +24,21 @@ public final class Rspamd implements SpamFilter {
         String read() throws IOException;
     }
 
-    /** Rspamd's 204 has a body, against RFC 9110 §15.3.5. The JDK's client then fails with this. */
-    private static final String NO_CONTENT_WITH_BODY =
-            "unexpected content length header with 204 response";
-
-    private record Answer(int status, String body) {}
-
     private final String controller;
     private final Password password;
-    private final Duration timeout;
-    private final HttpClient http;
+    private final RspamdCalls calls;
 
     /**
      * Connects to nothing yet.
      *
      * @param password read for each lesson
      * @param timeout for one lesson
+     * @param networks where a controller without TLS may be
      */
-    public Rspamd(URI controller, Password password, Duration timeout) {
+    public Rspamd(URI controller, Password password, Duration timeout, PrivateNetworks networks) {
         this.controller = controller.toString().replaceFirst("/+$", "");
         this.password = password;
-        this.timeout = timeout;
-        http =
-                HttpClient.newBuilder()
-                        .version(HttpClient.Version.HTTP_1_1)
-                        .followRedirects(HttpClient.Redirect.NEVER)
-                        .build();
+        calls = new RspamdCalls(controller, networks, timeout);
     }
 
     /** Whether the password can be sent: it has printable ASCII characters only. */
@@ -73,29 +53,25 @@ public final class Rspamd implements SpamFilter {
             return Outcome.REFUSED;
         }
         URI address = URI.create(controller + "/learn" + verdict.word());
-        HttpRequest.Builder request =
-                HttpRequest.newBuilder(address)
-                        .header("Queue-Id", id)
-                        .POST(
-                                BodyPublishers.fromPublisher(
-                                        BodyPublishers.ofInputStream(() -> message),
-                                        size.octets()));
+        Map<String, String> headers = new HashMap<>(Map.of("Queue-Id", id));
         String secret = password.read();
         if (!canSend(secret)) {
             throw new IOException("The password has characters other than printable ASCII");
         }
         if (!secret.isEmpty()) {
-            request.header("Password", secret);
+            headers.put("Password", secret);
         }
-        Answer response = await(request.build());
-        return outcome(response.status(), response.body())
-                .orElseThrow(() ->
-                        new IOException(
-                                "%s responds %s %s"
-                                        .formatted(
-                                                address,
-                                                response.status(),
-                                                shown(response.body()))));
+        RspamdCalls.Answer response = calls.post(address, headers, size, message);
+        Optional<Outcome> outcome = outcome(response.status(), response.body());
+        if (outcome.isEmpty()) {
+            throw new IOException(
+                    "%s responds %s %s"
+                            .formatted(
+                                    address,
+                                    response.status(),
+                                    RspamdCalls.shown(response.body())));
+        }
+        return outcome.get();
     }
 
     /**
@@ -114,38 +90,8 @@ public final class Rspamd implements SpamFilter {
         return isRefused ? Optional.of(Outcome.REFUSED) : Optional.empty();
     }
 
-    /** Also limits the time for the bodies, unlike the timeout of {@link HttpRequest}. */
-    private Answer await(HttpRequest request) throws IOException {
-        Future<HttpResponse<String>> response =
-                http.sendAsync(
-                        request,
-                        BodyHandlers.limiting(BodyHandlers.ofString(), SpamLimits.ANSWER_OCTETS));
-        try {
-            HttpResponse<String> whole = response.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
-            return new Answer(whole.statusCode(), whole.body());
-        } catch (ExecutionException e) {
-            if (e.getCause() instanceof IOException it
-                    && NO_CONTENT_WITH_BODY.equals(it.getMessage())) {
-                return new Answer(204, "");
-            }
-            throw new IOException(
-                    request.uri() + " fails: " + shown(String.valueOf(e.getCause())), e);
-        } catch (TimeoutException | CancellationException e) {
-            throw new IOException(request.uri() + " does not respond", e);
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-            throw new InterruptedIOException("Interrupted");
-        } finally {
-            response.cancel(true); // closes the connection, unless the response is complete
-        }
-    }
-
-    private static String shown(String text) {
-        return LogText.of(text.replace('"', '\''), SpamLimits.SHOWN_ANSWER);
-    }
-
     @Override
     public void close() {
-        http.shutdownNow();
+        calls.close();
     }
 }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.mailbox.handover.Roster;
 import io.culver.model.Version;
+import io.culver.model.privacy.PrivateNetworks;
 import io.culver.node.admin.cluster.Health.Verdict;
 import io.culver.node.frame.api.Sensors;
 import io.culver.node.frame.api.Surroundings;
@@ -47,7 +48,12 @@ class HealthCheckTest {
                     () -> channel,
                     one,
                     Optional.of(one),
-                    new Sensors(Optional.of(roster), Optional.empty(), () -> expected, List::of));
+                    new Sensors(
+                            Optional.of(roster),
+                            Optional.empty(),
+                            () -> expected,
+                            List::of,
+                            PrivateNetworks.loopback()));
     private final HealthCheck check =
             new HealthCheck(
                     new Symptoms(process, this::layout, List::of, () -> false, List::of, List::of),

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.fail;
 
 import io.culver.mailbox.store.memory.MemoryStore;
+import io.culver.model.privacy.PrivateNetworks;
 import io.culver.model.probe.SickNeighbour;
 import io.culver.model.probe.SickNeighbour.Kind;
 import io.culver.node.frame.api.Sensors;
@@ -156,7 +157,12 @@ class SymptomsTest {
                         () -> fail("no call is made"),
                         connect(searchName, "mailbox", clock),
                         Optional.of(connect(mailboxName, "mailbox", clock)),
-                        new Sensors(Optional.empty(), Optional.of(mailbox), Map::of, List::of));
+                        new Sensors(
+                                Optional.empty(),
+                                Optional.of(mailbox),
+                                Map::of,
+                                List::of,
+                                PrivateNetworks.loopback()));
         var symptoms =
                 new Symptoms(
                         process,

@@ -14,6 +14,7 @@ import io.culver.model.MailException;
 import io.culver.model.ModSeq;
 import io.culver.model.Release;
 import io.culver.model.Version;
+import io.culver.model.privacy.PrivateNetworks;
 import io.culver.node.frame.api.Sensors;
 import io.culver.node.frame.api.Surroundings;
 import io.culver.proto.routing.Nodes;
@@ -46,7 +47,12 @@ class UpgradeTest {
                             () -> fail("no call is made"),
                             Nodes.one(search),
                             Optional.empty(),
-                            new Sensors(Optional.of(roster), Optional.empty(), Map::of, List::of)),
+                            new Sensors(
+                                    Optional.of(roster),
+                                    Optional.empty(),
+                                    Map::of,
+                                    List::of,
+                                    PrivateNetworks.loopback())),
                     new Others());
     private boolean hangs;
 

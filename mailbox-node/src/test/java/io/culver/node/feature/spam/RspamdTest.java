@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.model.DataSize;
+import io.culver.model.Network;
+import io.culver.model.privacy.PrivateNetworks;
 import io.culver.testkit.net.FakeRspamd;
 import io.culver.testkit.net.FakeRspamd.Reply;
 import java.io.BufferedReader;
@@ -31,6 +33,8 @@ class RspamdTest {
     private static final String MESSAGE = "Subject: caf\u00e9\r\n\r\nText\r\n";
 
     private final FakeRspamd server = new FakeRspamd();
+    private PrivateNetworks networks = PrivateNetworks.loopback();
+    private String host = "127.0.0.1";
     private String password = "q1";
     private Duration timeout = Duration.ofMinutes(1);
 
@@ -46,7 +50,12 @@ class RspamdTest {
 
     private SpamFilter.Outcome learn(Verdict verdict) throws IOException {
         try (var rspamd =
-                new Rspamd(server.address().resolve("/rspamd/"), () -> password, timeout)) {
+                new Rspamd(
+                        URI.create(
+                                "http://%s:%s/rspamd/".formatted(host, server.address().getPort())),
+                        () -> password,
+                        timeout,
+                        networks)) {
             var message = new ByteArrayInputStream(MESSAGE.getBytes(StandardCharsets.ISO_8859_1));
             return rspamd.learn(verdict, "a-M1", new DataSize(MESSAGE.length()), message);
         }
@@ -111,7 +120,8 @@ class RspamdTest {
                         new Rspamd(
                                 URI.create("http://127.0.0.1:" + socket.getLocalPort()),
                                 () -> "",
-                                timeout)) {
+                                timeout,
+                                networks)) {
             Thread.startVirtualThread(() -> {
                 try (Socket client = socket.accept()) {
                     var in =
@@ -144,6 +154,19 @@ class RspamdTest {
         assertThrows(IOException.class, () -> learn(Verdict.SPAM));
         server.close();
         assertThrows(IOException.class, () -> learn(Verdict.SPAM));
+    }
+
+    @Test
+    void sendsNothingToANameWhoseAddressIsNotPrivate() throws IOException {
+        networks = PrivateNetworks.only(List.of(Network.parse("127.0.0.2")));
+        host = "localhost";
+
+        String text = assertThrows(IOException.class, () -> learn(Verdict.SPAM)).toString();
+
+        assertTrue(text.contains("culver.private-networks, or use https"), text);
+        assertEquals(0, server.count());
+        networks = PrivateNetworks.only(List.of(Network.parse("127.0.0.1")));
+        assertEquals(SpamFilter.Outcome.LEARNED, learn(Verdict.SPAM));
     }
 
     @Test

@@ -17,11 +17,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The certificates for connections to Cassandra. The files are read again when they have changed;
- * if new ones cannot be used, the previous certificates stay, and each connection tries them again.
+ * The certificates for connections to Cassandra or the relay. The files are read again when they
+ * have changed; if new ones cannot be used, the previous certificates stay, and each connection
+ * tries them again.
  */
-final class CassandraTls implements Supplier<SSLContext> {
-    private static final Logger log = LoggerFactory.getLogger(CassandraTls.class);
+final class ClientTls implements Supplier<SSLContext> {
+    private static final Logger log = LoggerFactory.getLogger(ClientTls.class);
 
     private final Path authority;
     private final Optional<CertificateFiles> own;
@@ -32,11 +33,11 @@ final class CassandraTls implements Supplier<SSLContext> {
     /**
      * Reads the files.
      *
-     * @param authority the file of the authorities that issued the nodes' certificates
-     * @param own the certificate of this process, if Cassandra requires one
+     * @param authority the file of the authorities that issued the servers' certificates
+     * @param own the certificate of this process, if the server requires one
      * @throws IOException if a file cannot be used; its message says why, and names it
      */
-    CassandraTls(Path authority, Optional<CertificateFiles> own) throws IOException {
+    ClientTls(Path authority, Optional<CertificateFiles> own) throws IOException {
         this.authority = authority;
         this.own = own;
         this.version = version(); // before reading: later changes are noticed
@@ -48,7 +49,7 @@ final class CassandraTls implements Supplier<SSLContext> {
     }
 
     private SSLContext read() throws IOException {
-        TrustManager[] nodes = {Authorities.read(authority)};
+        TrustManager[] servers = {Authorities.read(authority)};
         try {
             var key = new AdvancedTlsX509KeyManager();
             if (own.isPresent()) {
@@ -57,7 +58,7 @@ final class CassandraTls implements Supplier<SSLContext> {
                         pair.chain().toArray(X509Certificate[]::new), pair.key());
             }
             SSLContext context = SSLContext.getInstance("TLS");
-            context.init(new KeyManager[] {key}, nodes, null);
+            context.init(new KeyManager[] {key}, servers, null);
             return context;
         } catch (IOException | GeneralSecurityException | IllegalArgumentException e) {
             throw new IOException("cannot use " + own.orElseThrow() + ": " + e.getMessage(), e);
