@@ -1,4 +1,5 @@
-# A small cluster with its own Cassandra and keys. It keeps one copy of the mail.
+# A small cluster with its own Cassandra and keys. It keeps one copy of the mail, and takes all private address ranges for
+# config.private-networks unless you set that.
 trial: false
 
 image:
@@ -26,6 +27,7 @@ cassandra:
   networks: []
   # Of its pods. The network policy also opens the ports in config.cassandra.contact-points.
   port: 9042
+  # Without TLS, its pods must be in config.private-networks.
   tls: true
   # For the trial, and for restoreAccount.
   image: cassandra:5.0.9
@@ -123,7 +125,7 @@ restoreAccount:
 standby:
   networks: []
 
-# Teaches Rspamd what users move into and out of Junk.
+# Teaches Rspamd what users move into and out of Junk. With http, its service must be in config.private-networks.
 rspamd:
   url: ""
   namespace: rspamd

@@ -10,6 +10,8 @@ monitoring: true
 cassandra:
   namespace: cassandra
 config:
+  # The networks of your pods and services. Logins of the MTA, and mail to the relay and Rspamd, cross them without TLS.
+  private-networks: 127.0.0.0/8, ::1, 10.0.0.0/16, 172.20.0.0/16
   cassandra:
     contact-points: mail-dc1-service.cassandra.svc:9042
     datacenter: dc1

@@ -40,6 +40,7 @@ def differences(image: str, tools: str, endpoint: str, network: str) -> Any:
     repository, tag = image.rsplit(":", 1)
     # Mail reaches the bucket at once, and is then only there.
     objects = {"settle": "0s", "delete-after": "0s", "delete-rows": True, "single-copy": True}
+    config = {"private-networks": "10.0.0.0/8, 172.16.0.0/12, 192.168.0.0/16", "objects": objects, "warm-up": False}
     return {
         # The test cluster has no cert-manager, Prometheus Operator or load balancer.
         "issuer": "",
@@ -47,7 +48,7 @@ def differences(image: str, tools: str, endpoint: str, network: str) -> Any:
         "balancer": {"aws": False, "type": "NodePort"},
         "image": {"repository": repository, "tag": tag},
         "cassandra": {"image": tools},
-        "config": {"cassandra": {"datacenter": "datacenter1", "replication-factor": 2}, "objects": objects, "warm-up": False},
+        "config": {"cassandra": {"datacenter": "datacenter1", "replication-factor": 2}, **config},
         "bucket": {"name": "mail", "endpoint": endpoint, "networks": [network], "keys": True},
         "encryption": True,
         "backup": {"claim": "backup", "keep": 1, "kubectlImage": tools, "apiNetworks": [it + "/32" for it in api]},

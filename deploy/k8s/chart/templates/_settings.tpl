@@ -3,6 +3,7 @@
 store: cassandra
 {{- if .Values.trial }}
 cassandra.contact-points: cassandra:9042
+{{ include "culver.trialNetworks" . }}
 {{- else }}
 {{- if get (include "culver.keys" .Values.config | fromYaml) "cassandra.username" }}
 cassandra.password-file: /etc/culver/secrets/cassandra-password
@@ -11,6 +12,13 @@ cassandra.password-file: /etc/culver/secrets/cassandra-password
 cassandra.authority: /etc/culver/secrets/cassandra-authority.pem
 {{- end }}
 {{- end }}
+{{- end }}
+
+{{/* The trial's Cassandra has no TLS. The chart cannot ask for the pods' network, so it takes the ranges that clusters use. */}}
+{{- define "culver.trialNetworks" -}}
+{{- if and .Values.trial (not (hasKey .Values.config "private-networks")) -}}
+private-networks: 127.0.0.0/8, ::1, 10.0.0.0/8, 100.64.0.0/10, 172.16.0.0/12, 192.168.0.0/16, 198.18.0.0/15, 240.0.0.0/4, fc00::/7
+{{- end -}}
 {{- end }}
 
 {{- define "culver.bucketRole" -}}
@@ -65,6 +73,9 @@ prefers:
   {{- end }}
 {{- else }}
   store: cassandra
+{{- end }}
+{{- if eq .role.name "lmtp" }}
+  {{ include "culver.trialNetworks" .root }}
 {{- end }}
 {{- if and (eq .role.name "frontend-http") $v.console.host }}
   http.trusted-proxies: {{ quote $v.console.proxies }}

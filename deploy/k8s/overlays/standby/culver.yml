@@ -1,5 +1,7 @@
 # The primary's configuration, with this site's own Cassandra and load balancer.
 culver:
+  # The networks of your pods and services. Logins of the MTA, and mail to the relay and Rspamd, cross them without TLS.
+  private-networks: 127.0.0.0/8, ::1, 10.0.0.0/16, 172.20.0.0/16
   cassandra:
     contact-points: cassandra.standby.example.org:9042
     datacenter: datacenter1

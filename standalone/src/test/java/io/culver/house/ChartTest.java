@@ -157,6 +157,7 @@ class ChartTest {
                     """
                     config.mailbox.retention=20d  | mailbox
                     config.lmtp.relay=mta:25      | lmtp mailbox
+                    config.private-networks=::1   | lmtp mailbox
                     config.imap.drain-seconds=20  | frontend-imap
                     config.search.open-indexes=64 | search
                     config.warm-up=false          | frontend-http frontend-imap lmtp mailbox search
@@ -175,6 +176,19 @@ class ChartTest {
                                         .equals(at(after, it, "/spec/template")))
                         .map(it -> it.split(" ", -1)[1])
                         .collect(Collectors.joining(" ")));
+    }
+
+    @Test
+    void onlyTheTrialPresumesPrivateNetworks() throws IOException, InterruptedException {
+        String variable = "CULVER_PRIVATE_NETWORKS";
+        Map<String, JsonNode> trial = chart("--set trial=true");
+        for (String workload : List.of("Deployment mailbox", "Deployment lmtp")) {
+            String pod = at(trial, workload, "/spec/template").toString();
+            assertTrue(pod.contains(variable) && pod.contains("10.0.0.0/8"), pod);
+        }
+        for (String values : List.of(PRODUCTION, "--set trial=true,config.private-networks=::1")) {
+            assertFalse(chart(values).toString().contains(variable), values);
+        }
     }
 
     @Test
