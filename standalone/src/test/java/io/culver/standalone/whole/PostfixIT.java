@@ -2,6 +2,7 @@ package io.culver.standalone.whole;
 
 import static io.culver.standalone.whole.PostfixPage.subjects;
 import static io.culver.testkit.Eventually.eventually;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -19,11 +20,17 @@ import io.culver.standalone.server.CulverServer;
 import io.culver.testkit.net.LmtpClient;
 import io.culver.testkit.net.Postfix;
 import io.culver.testkit.net.SmtpSink;
+import io.culver.testkit.net.TrustAll;
+import io.culver.testkit.proof.Proof;
 import jakarta.mail.MessagingException;
 import jakarta.mail.internet.InternetAddress;
 import jakarta.mail.internet.InternetHeaders;
+import java.io.BufferedReader;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStreamReader;
+import java.net.Socket;
+import java.net.SocketException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,6 +41,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import javax.net.ssl.SSLException;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -109,6 +117,53 @@ class PostfixIT {
                             .map(mail -> mail.mail() + " " + mail.rcpt())
                             .collect(Collectors.toSet()));
         }
+    }
+
+    /** The private networks leave Postfix's address out, until Culver is restarted. */
+    @Test
+    @Proof
+    void outsideThePrivateNetworksForwardsWaitAndNoLoginIsOffered()
+            throws IOException, InterruptedException {
+        try (var outside = new SmtpSink(0);
+                Postfix postfix = page.startPostfix(outside)) {
+            try (CulverServer _ =
+                            page.startCulver(
+                                    postfix, Map.of("culver.private-networks", "127.0.0.2"));
+                    LmtpClient stranger = postfix.connect()) {
+                page.addAccount(PostfixPage.ADA);
+                activate(PostfixPage.ADA, "redirect \"bob@example.net\";");
+                stranger.play(
+                        "C: MAIL FROM:<eve@example.com>\nS: 250\nC: RCPT TO:<ada@example.org>\nS: 250");
+                stranger.play("C: DATA\nS: 354\nC: Subject: news\nC:\nC: .\nS: 250");
+
+                eventually(() -> !postfix.logged("status=deferred").isEmpty());
+                assertEquals(List.of(), outside.accepted());
+                String replies = greetSubmissionPort();
+                assertFalse(replies.contains("AUTH") || replies.contains("\n5"), replies);
+            }
+            try (CulverServer _ = page.startCulver(postfix, Map.of())) {
+                eventually(() -> outside.accepted().size() == 1);
+                eventually(() -> greetSubmissionPort().contains("AUTH"));
+            }
+        }
+    }
+
+    /** All that Postfix replies, until it closes the connection. */
+    private String greetSubmissionPort() throws IOException {
+        var replies = new StringBuilder();
+        try (Socket client = TrustAll.socketFactory().createSocket("127.0.0.1", page.submissions)) {
+            var in = new BufferedReader(new InputStreamReader(client.getInputStream(), UTF_8));
+            for (String line = in.readLine(); line != null; line = in.readLine()) {
+                replies.append('\n').append(line);
+                if (line.startsWith("220 ") || line.startsWith("250 ")) {
+                    String next = line.startsWith("220 ") ? "EHLO client.example.org" : "QUIT";
+                    client.getOutputStream().write((next + "\r\n").getBytes(UTF_8));
+                }
+            }
+        } catch (SSLException | SocketException _) {
+            // Postfix ends its process without a word if it cannot check logins.
+        }
+        return replies.toString();
     }
 
     /** The second parser is that of Jakarta Mail. */
