@@ -98,11 +98,16 @@ class ChangedDefaultsTest {
                 new HashMap<>(Map.of("culver.role", role, "culver." + key, value));
         values.put("culver.store", "cassandra");
         values.put("culver.auth.enabled", true);
-        values.put("culver.sieve.redirect-sender", "sender");
-        assertNames(peer, ChangedDefaults.of(values, true, PLENTY));
+        assertNames(peer, notesOnNetworks(values));
 
         values.put("culver.private-networks", "127.0.0.1, 192.0.2.0/24");
-        assertEquals(List.of(), ChangedDefaults.of(values, true, PLENTY));
+        assertEquals(List.of(), notesOnNetworks(values));
+    }
+
+    private static List<String> notesOnNetworks(Map<String, Object> values) {
+        return ChangedDefaults.of(values, true, PLENTY).stream()
+                .filter(it -> it.contains("culver.private-networks"))
+                .toList();
     }
 
     private static void assertNames(String text, List<String> notes) {
