@@ -2,7 +2,6 @@ package io.culver.node.admin.account;
 
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
-import io.culver.node.admin.cluster.TakeOver;
 import io.culver.node.frame.api.Argument;
 import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Call;
@@ -10,6 +9,7 @@ import io.culver.node.frame.api.Description;
 import io.culver.node.frame.api.Operation;
 import io.culver.node.frame.api.Output;
 import io.culver.node.frame.api.Right;
+import io.culver.node.frame.api.TakeOver;
 import io.culver.node.frame.api.WrongUsage;
 import java.util.List;
 import java.util.Optional;

@@ -12,6 +12,7 @@ import io.culver.node.frame.api.Description;
 import io.culver.node.frame.api.Operation;
 import io.culver.node.frame.api.Output;
 import io.culver.node.frame.api.Right;
+import io.culver.node.frame.api.TakeOver;
 import io.culver.node.frame.api.WrongUsage;
 import io.culver.storage.StoreLayout;
 import io.culver.storage.StoreNotes;

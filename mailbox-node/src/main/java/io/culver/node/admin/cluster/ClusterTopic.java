@@ -14,6 +14,7 @@ import io.culver.node.feature.hold.store.HoldStore;
 import io.culver.node.frame.api.Caller;
 import io.culver.node.frame.api.Commands;
 import io.culver.node.frame.api.Surroundings;
+import io.culver.node.frame.api.TakeOver;
 import io.culver.node.frame.api.Topic;
 import io.culver.node.frame.task.OpenTasks;
 import io.culver.node.frame.task.TaskTopic;

@@ -1,8 +1,6 @@
-package io.culver.node.admin.cluster;
+package io.culver.node.frame.api;
 
 import io.culver.model.LoginName;
-import io.culver.node.frame.api.Caller;
-import io.culver.node.frame.api.Output;
 import java.util.List;
 import java.util.function.Predicate;
 
