@@ -225,6 +225,9 @@ class Culver(MailServer):
         super().__init__(trial, "culver")
         trial.env["HOME"] = os.environ["HOME"]  # for a build
         ports = f"--port=0 --tls-port={self.imap} --pop3-port=0 --pop3-tls-port={self.pop3}".split()
+        keys = trial.scratch / "credential-keys"
+        keys.write_text("A" * 43 + "=\n")
+        trial.env["CULVER_MAILBOX_CREDENTIAL_KEYS"] = str(keys)  # for the import
         self._start(*self.command("serve", *ports, f"--certificate={self.certificate}", f"--key={self.key}"))
         trial.env["HOME"] = str(trial.scratch)
 

@@ -15,8 +15,11 @@ import io.culver.testkit.imap.ImapClient;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -41,6 +44,26 @@ public final class Commands {
         settings.put("culver.imap.port", 0);
         settings.put("culver.imap.insecure-plaintext-login", true);
         return CulverServer.start(Settings.of(settings));
+    }
+
+    /** The settings of a server that can import with {@code --keep-uids}. */
+    public static Map<String, Object> withCredentialKey() {
+        return Map.of("culver.mailbox.credential-keys", CredentialKey.FILE.toString());
+    }
+
+    /** Written at its first use. */
+    private static final class CredentialKey {
+        static final Path FILE = write();
+
+        private static Path write() {
+            try {
+                Path file = Files.createTempFile("credential-keys", "");
+                file.toFile().deleteOnExit();
+                return Files.writeString(file, Base64.getEncoder().encodeToString(new byte[32]));
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
     }
 
     /** Starts a server on a restored backup, and opens it for a rehearsal. */

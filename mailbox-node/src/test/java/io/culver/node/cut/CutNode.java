@@ -44,6 +44,7 @@ import io.culver.node.frame.api.Surroundings;
 import io.culver.proto.log.LogFacts;
 import io.culver.proto.routing.Nodes;
 import io.culver.storage.WritePermit;
+import io.culver.storage.codec.SealingKeys;
 import io.grpc.Channel;
 import io.grpc.ClientInterceptors;
 import io.grpc.ManagedChannel;
@@ -59,6 +60,7 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Random;
 import java.util.UUID;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -76,7 +78,7 @@ final class CutNode implements AutoCloseable {
     private static final AdministrationToken TOKEN = AdministrationToken.of(Secret.of("token"));
     private static final MailboxServiceConfig CONFIG =
             new MailboxServiceConfig(
-                    AccountsConfig.of(1).withCheapHashes(),
+                    withKey(AccountsConfig.of(1).withCheapHashes()),
                     DataSize.ofMebibytes(64),
                     MailboxServiceConfig.RETENTION,
                     0,
@@ -323,5 +325,17 @@ final class CutNode implements AutoCloseable {
     private static boolean isRetryingPush() {
         return StackWalker.getInstance()
                 .walk(calls -> calls.anyMatch(it -> it.getClassName().endsWith(".PushThreads")));
+    }
+
+    /** An import that keeps UIDs needs one. */
+    private static AccountsConfig withKey(AccountsConfig it) {
+        return new AccountsConfig(
+                it.hashingThreads(),
+                it.hashMemory(),
+                it.passwordsRemembered(),
+                it.defaultDomain(),
+                it.scram(),
+                it.countries(),
+                SealingKeys.parse(List.of("A".repeat(43)), new Random(1)));
     }
 }

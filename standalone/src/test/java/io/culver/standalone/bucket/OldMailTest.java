@@ -75,7 +75,8 @@ class OldMailTest {
 
     @Test
     void importedMailMovesWhenItsAccountIsOpen() throws IOException {
-        try (BucketServer server = serve(Map.of())) {
+        try (var server =
+                new BucketServer(data(), bucket, Map.of(), Commands.withCredentialKey())) {
             server.fill(FEW);
             server.run("account add bob --password=x");
             Commands.run(

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.common.util.concurrent.Futures;
 import io.culver.model.AccountId;
+import io.culver.standalone.Commands;
 import io.culver.testkit.imap.ImapClient;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -25,6 +26,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 
 /**
  * Runs commands while a client appends mail, and inspects the sites after each. A seed decides all
@@ -60,13 +62,17 @@ final class Desk implements AutoCloseable {
     }
 
     Site open(Path data, String... keys) throws IOException {
-        sites.add(new Site(data, clock, keys));
+        sites.add(openStandby(data, keys));
         return sites.getLast();
     }
 
     /** A site that the caller closes. */
     Site openStandby(Path data, String... keys) throws IOException {
-        return new Site(data, clock, keys);
+        Stream<String> forImports =
+                Commands.withCredentialKey().values().stream()
+                        .map(it -> "mailbox.credential-keys=" + it);
+        return new Site(
+                data, clock, Stream.concat(forImports, Stream.of(keys)).toArray(String[]::new));
     }
 
     <T> Optional<T> any(List<T> all) {

@@ -69,7 +69,7 @@ class BackgroundCommandsTest {
 
     @BeforeEach
     void start() throws IOException {
-        server = Commands.serve(data);
+        server = Commands.serve(data, Commands.withCredentialKey());
         add(data, "here");
         proxy = new RewritingProxy(source.frontend().orElseThrow().address().orElseThrow());
     }
@@ -153,7 +153,7 @@ class BackgroundCommandsTest {
                 "has not ended yet",
                 Commands.output(1, "task", "wait", task, "--seconds=0", "--data=" + data));
         server.close();
-        server = Commands.serve(data);
+        server = Commands.serve(data, Commands.withCredentialKey());
 
         String shown = culver(data, 0, "task", "wait", task, "--json");
         KeepUidsFixture.assertHas("\"interruptions\":1", shown);
@@ -178,7 +178,7 @@ class BackgroundCommandsTest {
     void anAccountKeepsItsUidsAcrossARestartAndIsOpened() throws IOException {
         String task = importHalf("--keep-uids");
         server.close();
-        server = Commands.serve(data);
+        server = Commands.serve(data, Commands.withCredentialKey());
         culver(data, 0, "task", "wait", task);
         assertFalse(Files.exists(data.resolve("migration")), "any node can open it");
 

@@ -46,6 +46,7 @@ abstract class KeepUidsFixture {
     @BeforeAll
     void serve() throws IOException {
         Map<String, Object> settings = new HashMap<>(store());
+        settings.putAll(credentialKey());
         settings.putAll(
                 Map.of(
                         "culver.pop3.enabled",
@@ -62,6 +63,10 @@ abstract class KeepUidsFixture {
                         0));
         server = Commands.serve(data, settings);
         add("bob");
+    }
+
+    Map<String, Object> credentialKey() {
+        return Commands.withCredentialKey();
     }
 
     /** The settings of a store other than the embedded one. */

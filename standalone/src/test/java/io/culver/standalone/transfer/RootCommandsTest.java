@@ -70,7 +70,7 @@ class RootCommandsTest {
 
     @Test
     void importsLeaveTheirRecordsToTheService() throws IOException {
-        try (CulverServer server = Commands.serve(data);
+        try (CulverServer server = Commands.serve(data, Commands.withCredentialKey());
                 AdministrationClient client = AdministrationClient.open(data)) {
             List.of("there", "equal", "copy").forEach(it -> Commands.addAccount(client, it));
             try (ImapClient there = Commands.logIn(server, "there")) {

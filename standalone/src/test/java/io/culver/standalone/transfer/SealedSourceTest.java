@@ -6,28 +6,11 @@ import io.culver.standalone.Commands;
 import io.culver.transfer.migration.FollowSource;
 import io.culver.transfer.migration.SourceFiles;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.Base64;
-import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("slow")
 class SealedSourceTest extends KeepUidsFixture {
-    @Override
-    Map<String, Object> store() {
-        try {
-            Path keys =
-                    Files.writeString(
-                            data.resolve("keys"), Base64.getEncoder().encodeToString(new byte[32]));
-            return Map.of("culver.mailbox.credential-keys", keys.toString());
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
     @Test
     void keepsTheOldServersPasswordEncryptedAndStillOpens() throws IOException {
         follow(0);

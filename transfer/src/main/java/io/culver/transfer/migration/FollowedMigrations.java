@@ -54,6 +54,7 @@ public final class FollowedMigrations {
             throw new InvalidInputException(
                     "an account is listed twice: it can keep the UIDs of one user only");
         }
+        records.requireEncryption();
         Set<Migrations.Account> refused = ConcurrentHashMap.newKeySet();
         var _ = Migrations.inParallel(accounts, atOnce, it -> close(source, it) || refused.add(it));
         return Migrations.inParallel(

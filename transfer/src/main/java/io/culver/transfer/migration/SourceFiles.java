@@ -69,6 +69,11 @@ public record SourceFiles(Path records) implements SourceRecords {
     }
 
     @Override
+    public boolean encrypts() {
+        return false;
+    }
+
+    @Override
     public void delete(AccountId account) throws IOException {
         try {
             Migrations.deleteRecords(records, account);

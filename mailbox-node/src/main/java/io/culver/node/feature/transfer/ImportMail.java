@@ -194,6 +194,14 @@ public record ImportMail(
         return keepUids;
     }
 
+    /** Before the task is stored with the password. */
+    @Override
+    public void checkEarly(Call<TransferTopic> on) {
+        if (keepUids && on.caller().rights().contains(Right.SYSTEM)) {
+            on.topic().sources().requireEncryption();
+        }
+    }
+
     @Override
     public Imported run(Call<TransferTopic> on, Consumer<Imported> progress) {
         AccountId id = on.accounts().find(account);

@@ -118,6 +118,11 @@ public final class StoredSources implements SourceRecords {
     }
 
     @Override
+    public boolean encrypts() {
+        return !passwords.secrets().keys().isEmpty();
+    }
+
+    @Override
     public void delete(AccountId account) throws IOException {
         rows.delete(account.toString());
         files.delete(account);
