@@ -24,6 +24,11 @@ public enum Cause implements Reason {
     FORMER_PASSWORD(
             MailError.INVALID,
             "arguments.password: the account had it before, so somebody else may know it"),
+    /** The caller can confirm it. */
+    FORGOTTEN_GROUP(
+            MailError.CANNOT,
+            "The group's users are all gone, but it still has their shares or addresses: pass these on with --keep-shares, or first run 'group delete'"),
+
     /** The credential is right. Such a login is no guess, and must not get its address banned. */
     SUSPENDED_DOMAIN(MailError.AUTHENTICATION_FAILED, "Account disabled: its domain is suspended");
 

@@ -45,6 +45,7 @@ public final class Accounts {
     private final AccountNames names;
     private final AccountDeletion deletion;
     private final Groups groups;
+    private final GroupTimes groupTimes;
     private final SourceGroups sourceGroups;
     private final Intents intents;
     private final MailLifecycle mail;
@@ -55,6 +56,7 @@ public final class Accounts {
             new CopyOnWriteArrayList<>();
     private volatile Consumer<DirectoryEntry> beforePassword = _ -> {};
 
+    
     private volatile Consumer<DirectoryEntry> creationListener = _ -> {};
 
     public Accounts(
@@ -67,7 +69,8 @@ public final class Accounts {
         this.directory = store.directory();
         this.names = new AccountNames(store);
         this.groups = new Groups(store);
-        this.sourceGroups = new SourceGroups(groups, store.registry(), clock);
+        this.groupTimes = new GroupTimes(new EndedNames(store.registry(), clock));
+        this.sourceGroups = new SourceGroups(groups, groupTimes, store.registry(), clock);
         this.intents = new Intents(store.registry(), clock, random);
         this.deletion = new AccountDeletion(store, mail, this::announce, intents, clock);
         this.mail = mail;
@@ -102,6 +105,12 @@ public final class Accounts {
         return groups;
     }
 
+    
+
+    public GroupTimes groupTimes() {
+        return groupTimes;
+    }
+
     public SourceGroups sourceGroups() {
         return sourceGroups;
     }
@@ -122,10 +131,10 @@ public final class Accounts {
     }
 
     /**
-     * Sets what gets an account before its password is replaced. If it fails, the password stays.
+     * Adds a first step before an account's password is replaced. If it fails, the password stays.
      */
     public void beforeNewPassword(Consumer<DirectoryEntry> step) {
-        beforePassword = step;
+        beforePassword = step.andThen(beforePassword);
     }
 
     private void announce(DirectoryEntry entry, Credential credential) {
@@ -361,11 +370,21 @@ public final class Accounts {
     /** Adds a user to a group, or removes them. Fails as {@link Groups#add}. */
     public void setMember(GroupName group, LoginName user, boolean isMember) {
         BiConsumer<GroupName, LoginName> change = isMember ? groups::add : groups::remove;
+        AccountId account = find(user);
+        boolean wasMember = groups.of(account).contains(group);
+        if (isMember && !wasMember) {
+            groupTimes.joining(group);
+        }
         intents.run(
                 Intent.Kind.MEMBERSHIP,
-                find(user),
+                account,
                 List.of(user, group.identifier()),
-                _ -> change.accept(group, user));
+                _ -> {
+                    if (!isMember && wasMember && groups.accounts(group, 2).size() == 1) {
+                        groupTimes.leftBy(group, account);
+                    }
+                    change.accept(group, user);
+                });
     }
 
     private void finishMembership(Intent intent) {

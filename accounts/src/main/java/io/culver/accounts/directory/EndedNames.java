@@ -63,13 +63,21 @@ public record EndedNames(Registry registry, Clock clock) {
         return entry.with(entry.login(), aliases);
     }
 
-    private void add(AccountId digest) {
+    void add(AccountId digest) {
         put(section(digest), digest, clock.instant());
+    }
+
+    Optional<Instant> find(AccountId digest) {
+        return find(section(digest), digest);
+    }
+
+    void forget(AccountId digest) {
+        registry.find(section(digest), digest.toString()).ifPresent(registry::delete);
     }
 
     private boolean hasEndedSince(AccountId digest, Deletion deletion) {
         AccountId account = deletion.entry().account();
-        return find(section(digest), digest)
+        return find(digest)
                 .filter(it ->
                         !it.isBefore(find(deletedAt(account), account).orElse(deletion.time())))
                 .isPresent();

@@ -27,6 +27,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -236,6 +237,17 @@ public final class Groups {
      */
     @CanIgnoreReturnValue
     public Set<GroupName> replace(DirectoryEntry user, Set<GroupName> groups) {
+        return replace(user, groups, _ -> true);
+    }
+
+    /**
+     * The same, but {@link GroupName#UNKNOWN} also stands for the groups that do not admit the
+     * user.
+     *
+     * @param admits is called before the user is added to a group
+     */
+    Set<GroupName> replace(
+            DirectoryEntry user, Set<GroupName> groups, Predicate<GroupName> admits) {
         Set<GroupName> present = recorded(user.account());
         Set<GroupName> all =
                 new HashSet<>(groups.equals(UNSTATED) ? Set.of(GroupName.UNKNOWN) : groups);
@@ -255,6 +267,11 @@ public final class Groups {
                 warnOfUnknown(user.login(), isPartial);
             }
         }
+        if (next.removeAll(
+                named(next).filter(it -> !present.contains(it) && !admits.test(it)).toList())) {
+            next.add(GroupName.UNKNOWN);
+        }
+
         // In this order, so that no negative right lapses in between.
         next.stream().filter(it -> !present.contains(it)).forEach(it -> add(it, user));
         present.stream().filter(it -> !next.contains(it)).forEach(it -> drop(it, user.account()));

@@ -15,19 +15,39 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Gives users the groups that LDAP or the OpenID provider names. Where that source leaves groups
  * out, the user stays in the known ones for a day: an outage takes no rights at once, and a
  * membership that nobody confirms does not last.
  */
-public record SourceGroups(Groups groups, Registry registry, Clock clock) {
+public final class SourceGroups {
     /** How long a user stays in a group that their source has left out. */
     public static final Duration UNCONFIRMED = Duration.ofDays(1);
 
     private static final int SECTIONS = 1_024;
     private static final int PAGE = 1_000;
+
+    private final Groups groups;
+    private final GroupTimes times;
+    private final Registry registry;
+    private final Clock clock;
+    private volatile BiPredicate<GroupName, DirectoryEntry> guard = (_, _) -> true;
+
+    SourceGroups(Groups groups, GroupTimes times, Registry registry, Clock clock) {
+        this.groups = groups;
+        this.times = times;
+        this.registry = registry;
+        this.clock = clock;
+    }
+
+    /** Sets what decides whether a user may join a group. Without it, only its denials apply. */
+    public void guardBy(BiPredicate<GroupName, DirectoryEntry> admits) {
+        guard = admits;
+    }
 
     /** The groups that a user has kept, and when their source first left them out. */
     private record Kept(Instant since, Set<GroupName> groups) {
@@ -48,13 +68,31 @@ public record SourceGroups(Groups groups, Registry registry, Clock clock) {
 
     /** As {@link Groups#replace}. */
     public void take(DirectoryEntry user, Set<GroupName> stated) {
-        Set<GroupName> before = groups.replace(user, stated);
+        Set<GroupName> before = groups.replace(user, stated, it -> admit(it, user));
+        noteVacated(user.account(), before.stream().filter(it -> !stated.contains(it)));
         if (stated.contains(GroupName.UNKNOWN)) {
             Set<GroupName> unconfirmed = new HashSet<>(before);
             unconfirmed.removeAll(stated);
             keep(user.account(), unconfirmed);
         } else if (before.contains(GroupName.UNKNOWN)) {
             find(user.account()).ifPresent(registry::delete);
+        }
+    }
+
+    private boolean admit(GroupName group, DirectoryEntry user) {
+        boolean isAdmitted = guard.test(group, user);
+        if (isAdmitted) {
+            times.joining(group);
+        }
+        return isAdmitted;
+    }
+
+    private void noteVacated(AccountId user, Stream<GroupName> left) {
+        for (GroupName group : left.toList()) {
+            if (!group.equals(GroupName.UNKNOWN) && groups.accounts(group, 1).isEmpty()) {
+                times.leftBy(group, user);
+                times.vacated(group);
+            }
         }
     }
 
@@ -90,7 +128,9 @@ public record SourceGroups(Groups groups, Registry registry, Clock clock) {
     private void dropIfDue(Registry.Row row) {
         Kept kept = Kept.parse(row);
         if (!clock.instant().isBefore(kept.since.plus(UNCONFIRMED))) {
-            groups.dropUnconfirmed(new AccountId(UUID.fromString(row.name())), kept.groups);
+            var user = new AccountId(UUID.fromString(row.name()));
+            groups.dropUnconfirmed(user, kept.groups);
+            noteVacated(user, kept.groups.stream());
             registry.delete(row);
         }
     }

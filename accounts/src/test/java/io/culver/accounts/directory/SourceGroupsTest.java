@@ -25,7 +25,12 @@ class SourceGroupsTest {
     private final ManualClock clock = new ManualClock();
     private final AccountStore store = MemoryAccountStore.open();
     private final Groups groups = new Groups(store);
-    private final SourceGroups source = new SourceGroups(groups, store.registry(), clock);
+    private final SourceGroups source =
+            new SourceGroups(
+                    groups,
+                    new GroupTimes(new EndedNames(store.registry(), clock)),
+                    store.registry(),
+                    clock);
     private final DirectoryEntry ada =
             new DirectoryEntry(
                     new LoginName("ada"), new AccountId(new UUID(1, 1)), PasswordHash.NONE);

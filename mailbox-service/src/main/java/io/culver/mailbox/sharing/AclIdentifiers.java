@@ -55,6 +55,8 @@ public final class AclIdentifiers {
     private final Executor threads;
     private final AclUsers users;
 
+    private volatile Consumer<GroupName> newGroupListener = _ -> {};
+
     /** The groups that users had last, so that one read usually finds all accounts. */
     private final Cache<AccountId, Set<GroupName>> lastGroups =
             Caffeine.newBuilder().maximumSize(KNOWN_USERS).executor(Runnable::run).build();
@@ -100,6 +102,11 @@ public final class AclIdentifiers {
         return new MailLifecycle.Shares(users, account.isSharedAccount());
     }
 
+    /** The listener gets each group that is given rights before it has had users or shares. */
+    public void onNewGroup(Consumer<GroupName> listener) {
+        newGroupListener = listener;
+    }
+
     public AclUsers users() {
         return users;
     }
@@ -135,6 +142,9 @@ public final class AclIdentifiers {
                     "No mailbox can be listed below this login name; rename the account");
         }
         if (user instanceof AclIdentifier.Group(var group) && !groups.hasUsers(group)) {
+            if (!groups.isKnown(group)) {
+                newGroupListener.accept(group);
+            }
             groups.register(group);
         }
         sharing.put(

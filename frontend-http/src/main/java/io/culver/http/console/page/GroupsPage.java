@@ -4,8 +4,10 @@ import io.culver.http.console.frame.Link;
 import io.culver.http.console.frame.Route;
 import io.culver.http.console.frame.Visit;
 import io.culver.http.web.Response;
+import io.culver.model.Cause;
 import io.culver.model.GroupName;
 import io.culver.model.LoginName;
+import io.culver.model.MailException;
 import io.culver.node.admin.group.AddGroupAddress;
 import io.culver.node.admin.group.AddToGroup;
 import io.culver.node.admin.group.DeleteGroup;
@@ -26,10 +28,7 @@ final class GroupsPage {
     static final List<Route> ROUTES =
             List.of(
                     Route.get("/groups", GroupsPage::show),
-                    Route.post(
-                            "/groups/add",
-                            visit -> change(visit, "name", "user", AddToGroup::new),
-                            GroupsPage::show),
+                    Route.post("/groups/add", GroupsPage::add, GroupsPage::show),
                     Route.post(
                             "/groups/remove",
                             visit -> change(visit, "group", "removed", RemoveFromGroup::new),
@@ -64,6 +63,27 @@ final class GroupsPage {
                         visit.run(
                                 new ListGroups(
                                         group, visit.form().text("after"), Optional.empty()))));
+    }
+
+    private static Response add(Visit visit) {
+        boolean keepsShares = visit.form().has("confirmed");
+        try {
+            return change(
+                    visit,
+                    "name",
+                    "user",
+                    (group, user) -> new AddToGroup(group, user, keepsShares));
+        } catch (MailException refusal) {
+            if (!refusal.has(Cause.FORGOTTEN_GROUP)) {
+                throw refusal;
+            }
+            return Confirmation.ask(
+                    visit,
+                    visit.words()
+                            .say(
+                                    "confirm.group-forgotten",
+                                    visit.form().all("name", String.class)));
+        }
     }
 
     private static Response delete(Visit visit) {

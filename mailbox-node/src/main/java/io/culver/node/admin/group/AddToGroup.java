@@ -2,6 +2,7 @@ package io.culver.node.admin.group;
 
 import io.culver.accounts.limits.GroupLimits;
 import io.culver.model.AccountId;
+import io.culver.model.Cause;
 import io.culver.model.GroupName;
 import io.culver.model.LoginName;
 import io.culver.node.frame.api.Argument;
@@ -13,14 +14,19 @@ import io.culver.node.frame.api.Output;
 import io.culver.node.frame.api.Right;
 import java.util.Set;
 
-/** Fails with {@code NO_SUCH_ACCOUNT} or {@code LIMIT}. */
+/** Fails with {@code NO_SUCH_ACCOUNT} or {@code LIMIT}; {@code CANNOT} for a forgotten group. */
 @Description(
         name = "group add",
         right = Right.ACCOUNTS,
         text = "Adds users to a group, which need not exist.")
 public record AddToGroup(
         @Argument(label = "GROUP", text = "The name of the group.") GroupName group,
-        @Argument(label = "USER", text = "Login names.", repeats = true) LoginName user)
+        @Argument(label = "USER", text = "Login names.", repeats = true) LoginName user,
+        @Argument(
+                        option = "--keep-shares",
+                        text =
+                                "Gives them the shares and addresses of a group whose users are all gone.")
+                boolean keepShares)
         implements Operation<GroupTopic, AddToGroup.Added> {
     /**
      * The result.
@@ -28,6 +34,10 @@ public record AddToGroup(
      * @param inherits whether the group had no users, but shares or addresses
      */
     public record Added(boolean inherits) {}
+
+    public AddToGroup(GroupName group, LoginName user) {
+        this(group, user, false);
+    }
 
     @Override
     public Audit audit() {
@@ -43,11 +53,13 @@ public record AddToGroup(
                 throw AddGroupAddress.tooManyUsers();
             }
         }
-        boolean inherits = on.topic().erasure().isAbandoned(group);
-        if (on.accounts().groups().isKnown(group) && !on.topic().erasure().hasLiveUsers(group)) {
-            var _ = on.accounts().find(user); // a mistyped name ends nothing
-            on.topic().erasure().endSharesOfDeleted(group);
+        ForgottenGroups forgotten = on.topic().forgotten();
+        boolean isForgotten = forgotten.wouldPassTo(group, on.accounts().find(user));
+        if (isForgotten && !keepShares) {
+            throw Cause.FORGOTTEN_GROUP.refusal();
         }
+        boolean inherits = isForgotten || on.topic().erasure().isAbandoned(group);
+        forgotten.prepare(group);
         on.accounts().setMember(group, user, true);
         return new Added(inherits);
     }

@@ -27,11 +27,12 @@ public record GroupErasure(
      * would get.
      */
     boolean isAbandoned(GroupName group) {
-        return !hasLiveUsers(group)
-                && (!addresses.of(group).isEmpty()
-                        || group.spellings().stream()
-                                .map(SharingRecords::group)
-                                .anyMatch(shares::exist));
+        return !hasLiveUsers(group) && hasSharesOrAddresses(group);
+    }
+
+    boolean hasSharesOrAddresses(GroupName group) {
+        return !addresses.of(group).isEmpty()
+                || group.spellings().stream().map(SharingRecords::group).anyMatch(shares::exist);
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.culver.node.admin.group;
 
+import io.culver.accounts.directory.Accounts;
 import io.culver.accounts.hosting.GroupAddresses;
 import io.culver.mailbox.MailboxService;
 import io.culver.mailbox.round.Round;
@@ -13,7 +14,11 @@ import java.util.Map;
 
 /** Groups of users. */
 public record GroupTopic(
-        Access access, GroupAddresses addresses, GroupErasure erasure, ListIndex index)
+        Access access,
+        GroupAddresses addresses,
+        GroupErasure erasure,
+        ForgottenGroups forgotten,
+        ListIndex index)
         implements Topic {
     public static final Commands<GroupTopic> COMMANDS =
             new Commands<>(
@@ -39,11 +44,18 @@ public record GroupTopic(
                         core.accounts().store().directory(),
                         core.accounts().caches().addresses(),
                         MailboxTopic.givenShares(core));
-        core.accounts().accounts().deletion().onReopening(erasure::catchUp);
+        Accounts accounts = core.accounts().accounts();
+        var forgotten =
+                new ForgottenGroups(
+                        accounts, erasure.directory(), core.accounts().standings(), erasure);
+        accounts.deletion().onReopening(erasure::catchUp);
+        accounts.sourceGroups().guardBy(forgotten::admits);
+        core.mail().identifiers().onNewGroup(accounts.groupTimes()::founded);
         return new GroupTopic(
                 access,
                 core.accounts().caches().addresses(),
                 erasure,
+                forgotten,
                 new ListIndex(
                         "group-index",
                         core.accounts().store().registry(),
