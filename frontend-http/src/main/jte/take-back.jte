@@ -20,6 +20,7 @@
         </div>
         @template.part.recovery(v, plan)
         @for(var it : undo.emailIds())<input type="hidden" name="message" value="${TextForms.format(it)}">@endfor
+        @if(!plan.newReaders().isEmpty())<input type="hidden" name="readers" value="yes">@endif
         <div class="card-body buttons">
             @if(!plan.mailboxes().isEmpty() && plan.shortages().isEmpty())
                 <button class="btn btn-outline-danger" name="confirmed" value="yes">${t.text("confirm.yes")}</button>

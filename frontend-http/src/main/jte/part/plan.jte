@@ -20,7 +20,10 @@
     @template.part.recovery(v, plan)
     <div class="card-body buttons">
         @if(isAllowed && !plan.mailboxes().isEmpty() && plan.shortages().isEmpty())
-            <form method="post" action="${action}"><button class="btn btn-primary">${t.text(label)}</button></form>
+            <form method="post" action="${action}">
+                @if(!plan.newReaders().isEmpty())<input type="hidden" name="readers" value="yes">@endif
+                <button class="btn btn-primary">${t.text(label)}</button>
+            </form>
         @endif
         <a class="btn btn-outline-primary" href="${back}">${t.text("page.cancel")}</a>
     </div>

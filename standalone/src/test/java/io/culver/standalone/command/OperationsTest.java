@@ -224,6 +224,7 @@ class OperationsTest {
                             Instant.now(),
                             inbox,
                             Optional.of(new MailboxName("Then")),
+                            false,
                             false);
             assertEquals(
                     List.of("Then/INBOX 1"),
@@ -266,6 +267,7 @@ class OperationsTest {
                 messageId,
                 Optional.empty(),
                 Optional.of(new MailboxName("Back")),
+                false,
                 false);
     }
 

@@ -151,7 +151,7 @@ class SimpleFiltersTest extends FilteredMailRig {
                         .findFirst()
                         .orElseThrow();
         assertEquals(TimelineRow.Offer.UNDO, row.offer());
-        operator.run(new UndoRow(ada, row.id(), Optional.empty(), List.of(), false));
+        operator.run(new UndoRow(ada, row.id(), Optional.empty(), List.of(), false, false));
         assertEquals(Map.of("INBOX", 2L), counts());
         assertFalse(operator.run(events).events().isEmpty());
     }

@@ -173,6 +173,7 @@ class JmapTogetherTest extends JmapFixture {
                         Instant.now(),
                         Optional.empty(),
                         Optional.of(new MailboxName("Then")),
+                        false,
                         false);
         ada.imap("SELECT a", "STORE 1:2 +FLAGS \\Seen");
         JsonNode live = ada.email(first, "properties: ['threadId', 'keywords', 'mailboxIds']");

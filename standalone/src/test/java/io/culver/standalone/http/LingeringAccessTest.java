@@ -130,6 +130,7 @@ class LingeringAccessTest extends JmapFixture {
                 "STORE 1 +FLAGS (\\Deleted)",
                 "EXPUNGE",
                 "SETACL INBOX " + later + " lr");
+        as("group add", "group", "team", "user", before);
         Browser browser = Browser.of(api, ada.name());
         Browser.assertSays(
                 browser.post(Browser.form(browser.get("/timeline"), "Undo")), later + " can read");

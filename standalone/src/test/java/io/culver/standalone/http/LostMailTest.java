@@ -347,6 +347,7 @@ class LostMailTest {
                         then,
                         Optional.of(MailboxName.INBOX),
                         Optional.of(new MailboxName("R")),
+                        false,
                         false));
         ada.imap("DELETE R/INBOX");
 
@@ -414,10 +415,11 @@ class LostMailTest {
     }
 
     private Recovery bringBack(JmapUser user, List<String> ids, boolean isPreview) {
-        return api.run(new BringBack(name(user), ids, empty(), empty(), List.of(), isPreview));
+        return api.run(
+                new BringBack(name(user), ids, empty(), empty(), List.of(), isPreview, false));
     }
 
     private Recovery previewOfUndo(JmapUser user, String id) {
-        return api.run(new UndoRow(name(user), new RowId(id), empty(), List.of(), true));
+        return api.run(new UndoRow(name(user), new RowId(id), empty(), List.of(), true, false));
     }
 }

@@ -387,7 +387,7 @@ class LostSiteTest {
                         nodeOf(south)
                                 .dispatcher()
                                 .run(
-                                        new RestoreSite(before),
+                                        new RestoreSite(before, false),
                                         Caller.OPERATOR,
                                         task,
                                         it -> reported.add(it.accounts()));

@@ -175,11 +175,11 @@ class EarlierIdsIT {
     }
 
     private static Recovery undo(AdministrationClient client, String id, boolean isPreview) {
-        return client.run(new UndoRow(ADA, new RowId(id), empty(), List.of(), isPreview));
+        return client.run(new UndoRow(ADA, new RowId(id), empty(), List.of(), isPreview, false));
     }
 
     private static Recovery bringBack(
             AdministrationClient client, List<String> ids, boolean isPreview) {
-        return client.run(new BringBack(ADA, ids, empty(), empty(), List.of(), isPreview));
+        return client.run(new BringBack(ADA, ids, empty(), empty(), List.of(), isPreview, false));
     }
 }

@@ -117,6 +117,7 @@ final class PastMail {
                             before,
                             offers,
                             Optional.of(new MailboxName("Restored")),
+                            false,
                             false);
             new OperationsClient(administration.channel()).run(restore);
         }

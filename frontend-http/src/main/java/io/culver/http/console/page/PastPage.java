@@ -108,6 +108,7 @@ final class PastPage {
                 form.required("at", Instant.class),
                 form.optional("mailbox", MailboxName.class),
                 Optional.empty(),
-                isPreview);
+                isPreview,
+                form.has("readers"));
     }
 }

@@ -157,7 +157,8 @@ public final class TasksPage {
         try {
             UndoRow undo = RecordJson.readResult(UndoRow.class, task.arguments().get().text());
             var preview =
-                    new UndoRow(undo.account(), undo.row(), undo.text(), undo.emailIds(), true);
+                    new UndoRow(
+                            undo.account(), undo.row(), undo.text(), undo.emailIds(), true, false);
             var row =
                     new ShowRow(
                             undo.account(),

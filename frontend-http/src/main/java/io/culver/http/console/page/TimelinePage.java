@@ -156,7 +156,8 @@ final class TimelinePage {
                 form.required("row", RowId.class),
                 form.text("q").filter(_ -> ticked.isEmpty()),
                 ticked,
-                isPreview);
+                isPreview,
+                form.has("readers"));
     }
 
     private static Response story(Visit visit) {

@@ -56,7 +56,8 @@ public record BringBack(
                         text = "Only the message with this EMAILID. May be repeated.")
                 List<EmailId> emailIds,
         @Argument(option = "--preview", text = "Shows what it would do, and changes nothing.")
-                boolean preview)
+                boolean preview,
+        @Argument(option = "--allow-new-readers", text = ALLOW_NEW_READERS) boolean allowNewReaders)
         implements Recovery.Recovers {
     @Override
     public Audit audit() {

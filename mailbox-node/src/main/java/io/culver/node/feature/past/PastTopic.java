@@ -1,5 +1,6 @@
 package io.culver.node.feature.past;
 
+import io.culver.accounts.directory.GroupTimes;
 import io.culver.accounts.directory.Groups;
 import io.culver.mailbox.MailboxService;
 import io.culver.mailbox.contents.DuplicateContents;
@@ -9,6 +10,7 @@ import io.culver.mailbox.round.Round;
 import io.culver.mailbox.store.MessageStore;
 import io.culver.node.feature.past.history.AccountHistory;
 import io.culver.node.feature.past.history.AccountPast;
+import io.culver.node.feature.past.history.NewReaders;
 import io.culver.node.feature.past.history.PastLimits;
 import io.culver.node.feature.past.history.RestoreMail;
 import io.culver.node.feature.past.timeline.MissingMail;
@@ -34,6 +36,7 @@ public record PastTopic(
         UndeliveredMail undelivered,
         Replays replays,
         SupportConsent consent,
+        GroupTimes groupTimes,
         Access access)
         implements Topic {
     public static final Commands<PastTopic> COMMANDS =
@@ -64,6 +67,10 @@ public record PastTopic(
                             "Lets support see the senders and subjects of an account for a day.",
                             "message",
                             "Finds messages, shows what happened to them, and restores deleted ones."));
+
+    public NewReaders newReaders(boolean areAllowed) {
+        return new NewReaders(areAllowed, groupTimes::mayHaveGrownSince);
+    }
 
     public static PastTopic of(MailboxService core, AccessTopic access, SupportConsent consent) {
         AccountOwners owners = core.mail().owners();
@@ -101,6 +108,7 @@ public record PastTopic(
                 new Replays(
                         PastLimits.REPLAYS, PastLimits.REPLAYS_OF_ACCOUNT, PastLimits.REPLAY_WAIT),
                 consent,
+                core.accounts().accounts().groupTimes(),
                 access.access());
     }
 

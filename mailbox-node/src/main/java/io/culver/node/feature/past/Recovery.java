@@ -1,11 +1,9 @@
 package io.culver.node.feature.past;
 
-import io.culver.mailbox.domain.AccountState;
 import io.culver.mailbox.owner.AccountOwner;
 import io.culver.mailbox.owner.AccountOwners;
 import io.culver.mailbox.owner.PastVisitor;
 import io.culver.model.AccountId;
-import io.culver.model.AclEntry;
 import io.culver.model.LoginName;
 import io.culver.model.MailboxName;
 import io.culver.model.ModSeq;
@@ -19,10 +17,8 @@ import io.culver.node.frame.api.Output;
 import io.culver.node.frame.api.Paged;
 import io.culver.node.frame.api.TextForms;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -114,9 +110,14 @@ public record Recovery(
 
     /** An operation that brings mail back. Only its previews are quick. */
     interface Recovers extends Operation.WithProgress<PastTopic, Recovery> {
+        String ALLOW_NEW_READERS =
+                "Also brings mail back to folders in which users can read who maybe could not before.";
+
         LoginName account();
 
         boolean preview();
+
+        boolean allowNewReaders();
 
         @Override
         default boolean isTask() {
@@ -138,7 +139,10 @@ public record Recovery(
             Consumer<Recovery> progress,
             Work work) {
         boolean preview = operation.preview();
-        var run = new RecoveryRun(preview, (done, total) -> progress.accept(running(done, total)));
+        var readers = on.topic().newReaders(operation.allowNewReaders());
+        var run =
+                new RecoveryRun(
+                        preview, readers, (done, total) -> progress.accept(running(done, total)));
         return on.topic()
                 .replays()
                 .inTurn(
@@ -183,28 +187,19 @@ public record Recovery(
                 ListedMessage.of(it.examples(), account, operation, on),
                 hasChanged ? resultOf(it, account, before, on.topic().owners()) : Optional.empty(),
                 List.of(),
-                newReaders(
-                        it,
-                        owner.currentOutline(),
-                        on.accounts().find(operation.account()).equals(account)));
+                newReaders(it, on.accounts().find(operation.account()).equals(account)));
     }
 
-    private static List<NewReader> newReaders(
-            Recovered work, AccountState now, boolean showsNames) {
-        Set<NewReader> all = new LinkedHashSet<>();
-        for (Recovered.Mailbox it : work.mailboxes()) {
-            // A mailbox that is renamed back keeps its readers.
-            if (it.restored() > 0 || (it.moved() > 0 && it.renamedFrom().isEmpty())) {
-                for (AclEntry entry : work.readers().missingIn(now, it.name())) {
-                    all.add(
-                            new NewReader(
-                                    it.name(),
-                                    Optional.of(new LoginName(entry.name()))
-                                            .filter(_ -> showsNames)));
-                }
-            }
-        }
-        return all.stream().limit(Paged.MOST).toList();
+    private static List<NewReader> newReaders(Recovered work, boolean showsNames) {
+        return work.readers().stream()
+                .map(it ->
+                        new NewReader(
+                                it.mailbox(),
+                                Optional.of(new LoginName(it.entry().name()))
+                                        .filter(_ -> showsNames)))
+                .distinct()
+                .limit(Paged.MOST)
+                .toList();
     }
 
     /** Begins with the first entry of this work, as another undo may have come between. */

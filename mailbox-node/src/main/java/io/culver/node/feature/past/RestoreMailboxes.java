@@ -42,7 +42,8 @@ public record RestoreMailboxes(
                         text = "The mailbox below which the new ones are made.")
                 Optional<MailboxName> into,
         @Argument(option = "--preview", text = "Shows what it would do, and changes nothing.")
-                boolean preview)
+                boolean preview,
+        @Argument(option = "--allow-new-readers", text = ALLOW_NEW_READERS) boolean allowNewReaders)
         implements Recovery.Recovers {
     @Override
     public Audit audit() {

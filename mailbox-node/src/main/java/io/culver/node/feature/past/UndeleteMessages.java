@@ -48,7 +48,8 @@ public record UndeleteMessages(
                         text = "The mailbox for the messages; created if needed.")
                 Optional<MailboxName> into,
         @Argument(option = "--preview", text = "Shows what it would do, and changes nothing.")
-                boolean preview)
+                boolean preview,
+        @Argument(option = "--allow-new-readers", text = ALLOW_NEW_READERS) boolean allowNewReaders)
         implements Recovery.Recovers {
     @Override
     public Audit audit() {

@@ -66,7 +66,8 @@ public record Undo(
         @Argument(option = "--until", label = "TIME", text = "Keeps the changes from this time on.")
                 Optional<Instant> until,
         @Argument(option = "--preview", text = "Shows what it would do, and changes nothing.")
-                boolean preview)
+                boolean preview,
+        @Argument(option = "--allow-new-readers", text = ALLOW_NEW_READERS) boolean allowNewReaders)
         implements Recovery.Recovers {
     public Undo {
         if (sessions.isEmpty() && credential.isEmpty() && program.isEmpty() && guest.isEmpty()) {

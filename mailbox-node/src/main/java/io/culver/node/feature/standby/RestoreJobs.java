@@ -12,6 +12,7 @@ import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Origin;
 import io.culver.node.feature.past.PastTopic;
+import io.culver.node.feature.past.history.NewReaders;
 import io.culver.node.feature.past.history.RecoveryRun;
 import io.culver.node.frame.api.Caller;
 import io.culver.node.frame.walk.AllAccounts;
@@ -24,12 +25,14 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
- * What {@code site restore} does at each account's node. The argument of both jobs is the time and
+ * What {@code site restore} does at each account's node. The argument of all jobs is the time and
  * the caller's name, and a note is the reason of a failure.
  *
  * @param restore counts the messages, and whether the user acts for others
+ * @param restoreToAll the same, also if the mail gets new readers
  */
-record RestoreJobs(AllAccounts all, AccountJob undelete, AccountJob restore) {
+record RestoreJobs(
+        AllAccounts all, AccountJob undelete, AccountJob restore, AccountJob restoreToAll) {
     static RestoreJobs offer(
             AllAccounts all, AccountDeletion deletion, ActingUsers acting, PastTopic past) {
         AccountJob undelete =
@@ -39,8 +42,17 @@ record RestoreJobs(AllAccounts all, AccountJob undelete, AccountJob restore) {
                                 all.directory()
                                         .findDeletion(order.account())
                                         .ifPresent(deletion::undelete));
-        AccountJob restore = job("site-restore", (order, out) -> restore(acting, past, order, out));
-        return new RestoreJobs(all, all.jobs().offer(undelete), all.jobs().offer(restore));
+        return new RestoreJobs(
+                all,
+                all.jobs().offer(undelete),
+                all.jobs().offer(restoring("site-restore", acting, past, false)),
+                all.jobs().offer(restoring("site-restore-to-all", acting, past, true)));
+    }
+
+    private static AccountJob restoring(
+            String name, ActingUsers acting, PastTopic past, boolean allowsNewReaders) {
+        NewReaders readers = past.newReaders(allowsNewReaders);
+        return job(name, (order, out) -> restore(acting, past, readers, order, out));
     }
 
     static String argument(Instant at, Caller caller) {
@@ -69,13 +81,18 @@ record RestoreJobs(AllAccounts all, AccountJob undelete, AccountJob restore) {
     }
 
     private static void restore(
-            ActingUsers acting, PastTopic past, JobOrder order, Consumer<News> out) {
+            ActingUsers acting,
+            PastTopic past,
+            NewReaders readers,
+            JobOrder order,
+            Consumer<News> out) {
         AccountId account = order.account();
         Instant at = Instant.parse(order.argument().split(" ", 2)[0]);
         long acts = acting.contains(account) ? 1 : 0;
         out.accept(News.counted(0, acts));
         past.owners().statuses().requireOpen(account);
-        var run = new RecoveryRun(false, (done, _) -> out.accept(News.counted(done, acts)));
+        var run =
+                new RecoveryRun(false, readers, (done, _) -> out.accept(News.counted(done, acts)));
         try {
             out.accept(
                     News.counted(

@@ -31,7 +31,9 @@ import java.util.stream.Collectors;
         })
 public record RestoreSite(
         @Argument(option = "--at", label = "TIME", text = "The time whose mail is restored.")
-                Instant at)
+                Instant at,
+        @Argument(option = "--allow-new-readers", text = "As in account restore.")
+                boolean allowNewReaders)
         implements Operation.WithProgress<StandbyTopic, RestoreSite.Progress> {
     /**
      * The progress, and the result.
@@ -58,7 +60,7 @@ public record RestoreSite(
         StandbyNode node = on.topic().node();
         node.here().site().current().require("promote it first", SiteRole.PRIMARY);
         new KeptPast(Instant.MIN, node.now()).require(at);
-        return new RestoreWalk(on, at, progress).run();
+        return new RestoreWalk(on, at, progress).run(allowNewReaders);
     }
 
     @Override

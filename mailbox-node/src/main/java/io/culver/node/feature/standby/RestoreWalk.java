@@ -9,6 +9,7 @@ import io.culver.node.feature.standby.link.SiteLimits;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.walk.WalkListener;
 import io.culver.node.frame.walk.WalkPosition;
+import io.culver.node.frame.walk.job.AccountJob;
 import io.culver.node.frame.walk.job.JobOrder;
 import io.culver.node.frame.walk.job.News;
 import io.culver.storage.Parallel;
@@ -58,7 +59,7 @@ public final class RestoreWalk implements WalkListener {
         jobs = on.topic().restoreJobs();
     }
 
-    RestoreSite.Progress run() {
+    RestoreSite.Progress run(boolean allowsNewReaders) {
         Point from = on.task().kept(Point.class).orElse(new Point(0, WalkPosition.START, sums()));
         accounts = from.sums.accounts();
         undeleted = from.sums.undeleted();
@@ -68,7 +69,8 @@ public final class RestoreWalk implements WalkListener {
         failures.addAll(from.sums.firstFailures());
         actingUsers.addAll(from.sums.firstActing());
         DirectorySlice.ALL.stream().skip(from.slices).forEach(this::undelete);
-        jobs.all().walk(jobs.restore(), RestoreJobs.argument(at, on.caller()), from.position, this);
+        AccountJob restore = allowsNewReaders ? jobs.restoreToAll() : jobs.restore();
+        jobs.all().walk(restore, RestoreJobs.argument(at, on.caller()), from.position, this);
         return sums();
     }
 

@@ -309,7 +309,7 @@ final class HoldSimulation {
         pair.clock.advance(Duration.ofSeconds(1));
         pair.primary.deleteNow(person.name);
         person.isLive = false;
-        answer(() -> counts(pair.primary.run(new RestoreSite(at), HoldDesk.ADMINISTRATOR)));
+        answer(() -> counts(pair.primary.run(new RestoreSite(at, false), HoldDesk.ADMINISTRATOR)));
     }
 
     private static List<Long> counts(RestoreSite.Progress it) {

@@ -141,7 +141,8 @@ class ShippedHoldsTest {
         assertEquals(Set.of("first"), pair.primary.export("ada"));
         RestoreSite.Progress restored =
                 pair.primary.run(
-                        new RestoreSite(Instant.EPOCH.minusSeconds(1)), HoldDesk.ADMINISTRATOR);
+                        new RestoreSite(Instant.EPOCH.minusSeconds(1), false),
+                        HoldDesk.ADMINISTRATOR);
         assertEquals(0, restored.undeleted() + restored.failed());
         var erase = new EraseAccount(ADAS, Optional.empty());
         assertRefused("No deleted account", () -> pair.primary.run(erase, HoldDesk.ADMINISTRATOR));

@@ -8,13 +8,16 @@ import io.culver.mailbox.domain.NewMessage;
 import io.culver.mailbox.limits.MailboxLimit;
 import io.culver.mailbox.limits.RetentionLimits;
 import io.culver.mailbox.owner.PastVisitor;
+import io.culver.model.AccessControlList;
 import io.culver.model.EmailId;
 import io.culver.model.MailboxId;
+import io.culver.model.MailboxName;
 import io.culver.model.ModSeq;
 import io.culver.model.Uid;
 import io.culver.model.UidSet;
 import java.time.Instant;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
@@ -25,6 +28,10 @@ final class ExpungedMessages implements PastVisitor {
     private final RestoreMail.DeletedMessageFilter filter;
     private final Instant since;
     private final Map<EmailId, NewMessage> expunged = new LinkedHashMap<>();
+    private final Map<EmailId, Expunge> expunges = new HashMap<>();
+
+    /** When messages left a mailbox, and its rights then. */
+    private record Expunge(Instant time, AccessControlList acl) {}
 
     /**
      * Starts with no messages.
@@ -41,19 +48,28 @@ final class ExpungedMessages implements PastVisitor {
         return expunged.values();
     }
 
+    /** Notes who could read these of the messages, which return to one mailbox. */
+    void addReaders(EmailSet selected, MailboxName home, FormerReaders readers) {
+        expunges.forEach((email, it) -> {
+            if (selected.contains(email)) {
+                readers.add(home, it.acl, it.time);
+            }
+        });
+    }
+
     @Override
     public boolean visit(AccountState before, ModSeq seq, Entry entry) {
         if (entry.time().isAfter(since)) {
-            add(before, entry.change());
+            add(before, entry.time(), entry.change());
         }
         return true;
     }
 
-    private void add(AccountState before, Change change) {
+    private void add(AccountState before, Instant time, Change change) {
         switch (change) {
-            case Change.MessagesExpunged it -> add(before, it.mailbox(), it.uids());
-            case Change.MessageReplaced it -> add(before, it.mailbox(), UidSet.of(it.uid()));
-            case Change.MailboxDeleted it -> add(before, it.mailbox(), ALL);
+            case Change.MessagesExpunged it -> add(before, time, it.mailbox(), it.uids());
+            case Change.MessageReplaced it -> add(before, time, it.mailbox(), UidSet.of(it.uid()));
+            case Change.MailboxDeleted it -> add(before, time, it.mailbox(), ALL);
             case Change.MailboxesCreated _,
                     Change.MailboxesRenamed _,
                     Change.InboxEmptied _,
@@ -72,14 +88,16 @@ final class ExpungedMessages implements PastVisitor {
         }
     }
 
-    private void add(AccountState before, MailboxId id, UidSet uids) {
+    private void add(AccountState before, Instant time, MailboxId id, UidSet uids) {
         MailboxState mailbox = before.mailbox(id).orElseThrow();
         if (filter.mailbox().filter(it -> !it.equals(mailbox.name())).isPresent()) {
             return;
         }
+        var expunge = new Expunge(time, mailbox.acl());
         for (NewMessage it : NewMessage.all(mailbox.messages().select(uids))) {
             if (filter.email().filter(email -> !email.equals(it.email())).isEmpty()) {
                 expunged.put(it.email(), it);
+                expunges.put(it.email(), expunge);
             }
         }
         if (expunged.size() > RetentionLimits.UNDELETED_MESSAGES) {

@@ -6,6 +6,7 @@ import io.culver.mailbox.domain.Messages;
 import io.culver.mailbox.domain.NewMessage;
 import io.culver.mailbox.domain.PastSeen;
 import io.culver.mailbox.limits.MailboxLimit;
+import io.culver.model.AccessControlList;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.MailboxName;
@@ -91,7 +92,9 @@ final class MailboxCopies {
                         .isPresent();
     }
 
-    /** What {@link #restore} will do. Fails as {@link QuotaRoom#check}. */
+    /**
+     * What {@link #restore} will do. Fails as {@link QuotaRoom#check} and {@link NewReaders#check}.
+     */
     Recovered check() {
         QuotaRoom room = new QuotaRoom(now);
         List<Recovered.Mailbox> mailboxes = new ArrayList<>();
@@ -101,7 +104,19 @@ final class MailboxCopies {
         }
         var shortages = room.check(restorer.owner().quota().limits(), restorer.run());
         var examples = copies.stream().flatMap(Copy::rest).limit(PastLimits.EXAMPLES).toList();
-        return new Recovered(mailboxes, 0, shortages, examples);
+        List<NewReaders.Reader> readers = copies.stream().flatMap(this::newReaders).toList();
+        restorer.run().admit(readers);
+        return new Recovered(mailboxes, 0, shortages, examples).with(readers);
+    }
+
+    private Stream<NewReaders.Reader> newReaders(Copy copy) {
+        if (copy.present() == copy.count()) {
+            return Stream.of();
+        }
+        var former = new FormerReaders();
+        former.add(copy.name(), copy.past().acl(), restorer.since());
+        AccessControlList coming = FormerReaders.listOf(copy.name(), now::mailbox);
+        return former.missingIn(copy.name(), coming, restorer.run().readers()).stream();
     }
 
     Recovered restore() {

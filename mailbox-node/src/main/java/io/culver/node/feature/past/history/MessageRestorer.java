@@ -63,6 +63,10 @@ final class MessageRestorer {
         return owner;
     }
 
+    Instant since() {
+        return since;
+    }
+
     RecoveryRun run() {
         return run;
     }

@@ -16,6 +16,7 @@ import java.util.Optional;
  * @param shortages what the quota has no room for; only a preview can have any
  * @param examples some of the messages that come back; only a preview has any
  * @param by the origin of its entries in the log
+ * @param readers who can read what comes back, and maybe could not before
  */
 public record Recovered(
         List<Mailbox> mailboxes,
@@ -23,16 +24,16 @@ public record Recovered(
         List<Shortage> shortages,
         List<NewMessage> examples,
         Origin by,
-        FormerReaders readers) {
+        List<NewReaders.Reader> readers) {
     Recovered(
             List<Mailbox> mailboxes,
             long kept,
             List<Shortage> shortages,
             List<NewMessage> examples) {
-        this(mailboxes, kept, shortages, examples, CallOrigin.current(), new FormerReaders());
+        this(mailboxes, kept, shortages, examples, CallOrigin.current(), List.of());
     }
 
-    Recovered with(FormerReaders known) {
+    Recovered with(List<NewReaders.Reader> known) {
         return new Recovered(mailboxes, kept, shortages, examples, by, known);
     }
 

@@ -6,6 +6,7 @@ import io.culver.mailbox.domain.NewMessage;
 import io.culver.mailbox.domain.Request;
 import io.culver.mailbox.domain.SelectedRows;
 import io.culver.mailbox.owner.AccountOwner;
+import io.culver.model.AccessControlList;
 import io.culver.model.MailException;
 import io.culver.model.MailboxId;
 import io.culver.model.MailboxName;
@@ -37,15 +38,20 @@ final class RecoveryCommits {
         this.scope = scope;
     }
 
-    /** Checks the quota before the first change. Fails as {@link QuotaRoom#check}. */
+    /**
+     * Makes its checks before the first change. Fails as {@link QuotaRoom#check} and {@link
+     * NewReaders#check}.
+     */
     Recovered carryOut() {
         QuotaRoom room = new QuotaRoom(plan.now());
         List<Recovered.Mailbox> planned = new ArrayList<>();
         plan.targets().forEach((name, target) -> planned.add(count(name, target, room)));
         planned.removeIf(it -> !it.isChanged());
         List<Recovered.Shortage> shortages = room.check(owner.quota().limits(), run);
+        List<NewReaders.Reader> readers = planned.stream().flatMap(this::newReaders).toList();
+        run.admit(readers);
         if (run.isPreview()) {
-            return new Recovered(planned, plan.kept(), shortages, examples()).with(plan.readers());
+            return new Recovered(planned, plan.kept(), shortages, examples()).with(readers);
         }
         restorer.expect(
                 planned.stream()
@@ -58,7 +64,23 @@ final class RecoveryCommits {
         List<Recovered.Mailbox> done = filled.stream().map(this::removeCopies).toList();
         return new Recovered(
                         done.stream().filter(Recovered.Mailbox::isChanged).toList(), plan.kept())
-                .with(plan.readers());
+                .with(readers);
+    }
+
+    /** A mailbox that is only renamed back keeps its readers. */
+    private Stream<NewReaders.Reader> newReaders(Recovered.Mailbox it) {
+        if (it.restored() == 0 && target(it).moves.isEmpty()) {
+            return Stream.of();
+        }
+        AccessControlList list = FormerReaders.listOf(it.name(), plan::named);
+        AccessControlList coming =
+                target(it)
+                        .past
+                        .filter(_ -> it.isCreated())
+                        .map(past -> new RestoredFolder(it.name(), past.use(), past.acl()))
+                        .map(folder -> folder.listBelow(list))
+                        .orElse(list);
+        return plan.readers().missingIn(it.name(), coming, run.readers()).stream();
     }
 
     private Recovered.Mailbox count(MailboxName name, RecoveryPlan.Target target, QuotaRoom room) {

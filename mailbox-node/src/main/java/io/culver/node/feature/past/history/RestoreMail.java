@@ -30,8 +30,8 @@ import java.util.random.RandomGenerator;
  * id, except as in {@link SeparateEmails}. A run that is repeated, or meets another one, restores
  * nothing twice.
  *
- * <p>All methods can fail with {@code CANNOT} if the past is not kept that long, and with {@code
- * OVER_QUOTA} or {@code LIMIT} before they change anything.
+ * <p>All methods can fail with {@code CANNOT} if the past is not kept that long or as {@link
+ * NewReaders#check}, and with {@code OVER_QUOTA} or {@code LIMIT} before they change anything.
  */
 public final class RestoreMail {
     private final AccountOwners owners;
@@ -97,8 +97,8 @@ public final class RestoreMail {
                 CallOrigin.current() instanceof Origin.Operator it
                         ? new Origin.Operator(it.by(), it.isUser(), Optional.empty(), true)
                         : CallOrigin.current();
-        return notified(
-                owner, CallOrigin.during(origin, CallOrigin.consoleUser(), copies::restore), run);
+        Recovered done = CallOrigin.during(origin, CallOrigin.consoleUser(), copies::restore);
+        return notified(owner, done.with(planned.readers()), run);
     }
 
     /**
@@ -111,7 +111,7 @@ public final class RestoreMail {
         AccountState then = owner.at(time);
         return carryOut(
                 account,
-                ReturnPlanner.of(then, sources(then, mailbox), owner.current()),
+                ReturnPlanner.of(time, then, sources(then, mailbox), owner.current()),
                 time,
                 run);
     }
@@ -143,6 +143,7 @@ public final class RestoreMail {
         expunged.messages().forEach(it -> deleted.add(it.email()));
         EmailSet selected = named(account, filter.messageId(), deleted.minus(EmailSet.of(now)));
         RecoveryPlan plan = new RecoveryPlan(now);
+        expunged.addReaders(selected, into, plan.readers());
         plan.restore(
                 into,
                 () -> expunged.messages().stream().filter(it -> selected.contains(it.email())));

@@ -21,6 +21,16 @@ import java.util.stream.Stream;
  * @param before the rights of the deleted mailbox
  */
 record RestoredFolder(MailboxName name, Optional<SpecialUse> use, AccessControlList before) {
+    /** The rights that it will have below a parent with this list. */
+    AccessControlList listBelow(AccessControlList inherited) {
+        AccessControlList list = AccessControlList.NONE;
+        for (Request.SetAcl it : rights(inherited.entries())) {
+            Rights rights = it.change().applyTo(list.rightsIn(it.identifier(), it.isNegative()));
+            list = list.with(new AclEntry(it.identifier(), it.isNegative(), rights));
+        }
+        return list;
+    }
+
     /** Does nothing if the mailbox exists. */
     void create(AccountOwner owner) {
         List<Request> rest = new ArrayList<>();
@@ -46,7 +56,7 @@ record RestoredFolder(MailboxName name, Optional<SpecialUse> use, AccessControlL
                         .findFirst()
                         .map(it -> it.acl().entries())
                         .orElse(List.of());
-        List<Request> rights = rights(inherited);
+        List<Request> rights = List.copyOf(rights(inherited));
 
         try {
             commit.atomically(() -> createWith(rights, commit));
@@ -74,11 +84,11 @@ record RestoredFolder(MailboxName name, Optional<SpecialUse> use, AccessControlL
     }
 
     /** Negative rights come first. */
-    private List<Request> rights(List<AclEntry> inherited) {
+    private List<Request.SetAcl> rights(List<AclEntry> inherited) {
         if (inherited.isEmpty()) {
             return List.of();
         }
-        List<Request> requests = new ArrayList<>();
+        List<Request.SetAcl> requests = new ArrayList<>();
         Stream.concat(inherited.stream(), before.entries().stream())
                 .filter(AclEntry::isNegative)
                 .forEach(it -> requests.add(set(it, new RightsChange.Add(it.rights()))));
@@ -91,7 +101,7 @@ record RestoredFolder(MailboxName name, Optional<SpecialUse> use, AccessControlL
         return List.copyOf(requests);
     }
 
-    private Request set(AclEntry entry, RightsChange change) {
+    private Request.SetAcl set(AclEntry entry, RightsChange change) {
         return new Request.SetAcl(name, entry.identifier(), entry.isNegative(), change);
     }
 }

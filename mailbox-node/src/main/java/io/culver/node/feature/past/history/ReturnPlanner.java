@@ -10,6 +10,7 @@ import io.culver.mailbox.domain.SelectedRows;
 import io.culver.model.MailboxId;
 import io.culver.model.MailboxName;
 import io.culver.model.MessageRow;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -85,7 +86,7 @@ final class ReturnPlanner {
             MailboxState past, boolean wasInTrash, List<SelectedRows> rows, EmailSet emails) {
         MailboxName home = home(past, wasInTrash);
         plan.recreate(past, home);
-        plan.readers().add(home, past.acl());
+
         EmailSet missing = lacking(home, emails);
         contents(home).addAll(missing);
         if (!wasInTrash) {
@@ -128,7 +129,8 @@ final class ReturnPlanner {
      * Plans that mailboxes get the messages again that they had at a past time, except those that
      * were moved to another mailbox outside the trash.
      */
-    static RecoveryPlan of(AccountState then, List<MailboxState> sources, AccountState now) {
+    static RecoveryPlan of(
+            Instant time, AccountState then, List<MailboxState> sources, AccountState now) {
         Predicate<MailboxState> wasInTrash = it -> DiscardedMail.isInTrash(then, it.name());
         var planner = new ReturnPlanner(now, sources.stream().filter(wasInTrash.negate()).toList());
         EmailSet filed = planner.filedSince(then);
@@ -143,6 +145,7 @@ final class ReturnPlanner {
             EmailSet wanted = missing.minus(isTrash ? present : filed);
             kept += missing.size() - wanted.size();
             present.addAll(wanted);
+            planner.plan.readers().add(planner.home(it, isTrash), it.acl(), time);
             planner.bringBack(it, isTrash, it.messages().all(), wanted);
         }
         planner.plan.keep(kept);

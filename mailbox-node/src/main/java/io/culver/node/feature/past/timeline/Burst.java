@@ -4,6 +4,7 @@ import io.culver.mailbox.domain.AccountState;
 import io.culver.mailbox.domain.DiscardedMail;
 import io.culver.mailbox.domain.MailboxState;
 import io.culver.mailbox.domain.SelectedRows;
+import io.culver.model.AccessControlList;
 import io.culver.model.AccountId;
 import io.culver.model.FlagChange;
 import io.culver.model.MailboxId;
@@ -16,9 +17,11 @@ import io.culver.node.feature.past.history.PastLimits;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Changes of one kind that one device made in one mailbox, without a long pause; and what has
@@ -147,6 +150,9 @@ public final class Burst {
 
     final EmailSet emails = new EmailSet();
 
+    /** The rights on its mailbox at each of its changes. */
+    final Set<AccessControlList> acls = new HashSet<>();
+
     /** Those that have not been back since. Once back, a message is never open again. */
     final EmailSet open = new EmailSet();
 
@@ -204,6 +210,7 @@ public final class Burst {
         first = at.time();
         last = first;
         isDisplaced = isOfMailbox();
+        acls.add(mailbox().acl());
         container =
                 isOfMailbox()
                         ? mailbox()
@@ -225,6 +232,7 @@ public final class Burst {
         lastSeq = at.seq().value();
         last = at.time();
         emails.addAll(more);
+        at.before().mailbox(key.mailbox).ifPresent(it -> acls.add(it.acl()));
     }
 
     void follow(MailboxId source, MailboxId target, EmailSet moved) {

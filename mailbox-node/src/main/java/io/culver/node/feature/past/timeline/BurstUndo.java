@@ -128,10 +128,14 @@ final class BurstUndo {
     private void restore(Burst burst, EmailSet emails) {
         if (!emails.isEmpty()) {
             MailboxName home = home(burst);
-            plan.readers().add(home, burst.mailbox().acl());
+            noteReaders(burst, home);
             addedTo(home).addAll(emails);
             plan.restore(home, () -> present.messages(burst, emails));
         }
+    }
+
+    private void noteReaders(Burst burst, MailboxName home) {
+        burst.acls.forEach(it -> plan.readers().add(home, it, burst.first));
     }
 
     private void moveBack(Burst burst, EmailSet lacking) {
@@ -184,7 +188,7 @@ final class BurstUndo {
                 here,
                 message -> {
                     MailboxName home = home(burst);
-                    plan.readers().add(home, burst.mailbox().acl());
+                    noteReaders(burst, home);
                     plan.put(source.id(), message, RecoveryPlan.undeleted(message.flags()), home);
                     addedTo(home).add(message.email());
                     left.remove(message.email());

@@ -8,6 +8,7 @@ import io.culver.mailbox.domain.NewMailbox;
 import io.culver.mailbox.domain.NewMessage;
 import io.culver.mailbox.domain.SelectedRows;
 import io.culver.mailbox.limits.MailboxLimit;
+import io.culver.model.AccessControlList;
 import io.culver.model.EmailId;
 import io.culver.model.Flag;
 import io.culver.model.FlagChange;
@@ -18,8 +19,10 @@ import io.culver.model.ModSeq;
 import io.culver.model.SpecialUse;
 import io.culver.model.Uid;
 import io.culver.model.UidSet;
+import io.culver.node.feature.past.history.FormerReaders;
 import io.culver.node.feature.past.history.MailVisitor;
 import io.culver.node.feature.past.history.PastChange;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -39,6 +42,11 @@ final class MessageTrails implements MailVisitor {
     private final MailboxTrails mailboxes = new MailboxTrails();
     private final Map<MailboxId, Map<Uid, Trail>> existing = new HashMap<>();
     private final Map<EmailId, List<Expunged>> expunged = new LinkedHashMap<>();
+
+    /** The rights on each mailbox at the changes of followed messages, and since when. */
+    private final Map<MailboxId, Map<AccessControlList, Instant>> acls = new HashMap<>();
+
+    private Instant time = Instant.MIN;
     private int followed;
     private long kept;
     private boolean isByProgram;
@@ -69,6 +77,16 @@ final class MessageTrails implements MailVisitor {
         return existing.getOrDefault(mailbox, Map.of());
     }
 
+    /** Notes who could read the messages that return to a mailbox, which then has this name. */
+    void addReaders(MailboxId mailbox, MailboxName home, FormerReaders readers) {
+        acls.getOrDefault(mailbox, Map.of(AccessControlList.NONE, Instant.MIN))
+                .forEach((acl, since) -> readers.add(home, acl, since));
+    }
+
+    private void noteRights(MailboxState mailbox) {
+        acls.computeIfAbsent(mailbox.id(), _ -> new HashMap<>()).putIfAbsent(mailbox.acl(), time);
+    }
+
     Stream<Expunged> expunged() {
         return expunged.values().stream().flatMap(List::stream);
     }
@@ -81,6 +99,7 @@ final class MessageTrails implements MailVisitor {
     @Override
     public boolean visit(AccountState before, ModSeq seq, Entry entry) {
         isByProgram = program.made(entry);
+        time = entry.time();
         return MailVisitor.super.visit(before, seq, entry);
     }
 
@@ -121,6 +140,7 @@ final class MessageTrails implements MailVisitor {
                 }
                 Trail trail = trails.get(uid);
                 if (trail != null) {
+                    noteRights(mailbox);
                     action.accept(trail, uid, NewMessage.of(rows.segment(), row), position);
                 }
                 position++;

@@ -89,6 +89,9 @@ final class UndoPlan {
             survives(present, message.email(), message.flags());
         } else {
             plan.put(mailbox, message, trail.flags, home);
+            if (!home.equals(present)) {
+                trails.addReaders(trail.home, home, plan.readers());
+            }
             moved.computeIfAbsent(home, _ -> new EmailSet()).add(message.email());
             survives(home, message.email(), trail.flags);
         }
@@ -136,6 +139,7 @@ final class UndoPlan {
                     MailboxName home = trails.mailboxes().home(it.home(), plan);
                     if (!keeps(home, email)
                             && !moved.computeIfAbsent(home, _ -> new EmailSet()).contains(email)) {
+                        trails.addReaders(it.home(), home, plan.readers());
                         restored.computeIfAbsent(home, _ -> new ArrayList<>()).add(it.message());
                         survives(home, email, Flags.NONE);
                     }
