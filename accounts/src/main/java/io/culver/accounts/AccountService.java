@@ -31,6 +31,7 @@ import io.culver.accounts.login.PasswordLogins;
 import io.culver.accounts.login.ScramLogins;
 import io.culver.accounts.password.Passwords;
 import io.culver.accounts.session.Grants;
+import io.culver.accounts.session.MtaLogins;
 import io.culver.accounts.session.PresentCredentials;
 import io.culver.accounts.session.RevokedLogins;
 import io.culver.accounts.session.SealedGrantKeys;
@@ -51,6 +52,8 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
 
 /** Creates and owns the objects for accounts, passwords and logins. */
@@ -83,6 +86,7 @@ public final class AccountService implements AutoCloseable {
     private final ActingUsers actingUsers;
     private final Recipients recipients;
     private final Authenticator authenticator;
+    private final MtaLogins mtaLogins;
     private final StandardQuotas quotas;
     private final List<BindableService> forNodes;
 
@@ -144,10 +148,11 @@ public final class AccountService implements AutoCloseable {
         authenticator =
                 new Authenticator(store.directory(), byPassword, scram, external, actingUsers);
         logins = history(config, node);
+        mtaLogins = new MtaLogins(store.registry(), presentCredentials(), clock);
         forNodes =
                 List.of(
                         new AdmissionGrpcService(throttle),
-                        new SubmissionGrpcService(throttle, authenticator, logins),
+                        new SubmissionGrpcService(throttle, authenticator, logins, mtaLogins),
                         directory(node, mail));
         connect(mail);
     }
@@ -163,6 +168,20 @@ public final class AccountService implements AutoCloseable {
                 node.meters());
     }
 
+    /** Sets how to find out that no node of the last release runs. That is never taken back. */
+    public void upgradeEndsWhen(BooleanSupplier isFinalized) {
+        var hasEnded = new AtomicBoolean();
+        BooleanSupplier cached =
+                () -> {
+                    if (!hasEnded.get() && isFinalized.getAsBoolean()) {
+                        hasEnded.set(true);
+                    }
+                    return hasEnded.get();
+                };
+        mtaLogins.relyOn(cached);
+        accounts.groupTimes().relyOn(cached);
+    }
+
     private ExternalLogins external(IdentitySources identities) {
         return new ExternalLogins(
                 identities,
@@ -176,6 +195,7 @@ public final class AccountService implements AutoCloseable {
         accounts.onCreation(recipients.leavers()::link);
         recipients.leavers().onChange(mail::followLeaving);
         accounts.onAccessChange(this::accessChanged);
+        accounts.beforeNewPassword(it -> credentials.intend(it.account(), CredentialChange.PASSWORD_CHANGED));
         accounts.names().guard(caches.addresses()::requireFree);
         accounts.names().onLoss((before, _) -> revoked.endCached(before.account()));
         authenticator.refuse(caches::isSuspended);
@@ -305,6 +325,11 @@ public final class AccountService implements AutoCloseable {
     /** Adds a listener for the changes that this node makes, by whatever call. */
     public void onCredentialChange(CredentialChange.Listener listener) {
         credentials.onChange(listener);
+    }
+
+    /** The listener is called before each such change is stored, and can refuse it. */
+    public void beforeCredentialChange(CredentialChange.Listener listener) {
+        credentials.beforeChange(listener);
     }
 
     public CredentialRepository credentials() {

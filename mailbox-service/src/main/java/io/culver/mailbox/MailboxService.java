@@ -50,6 +50,7 @@ import io.culver.mailbox.watch.Announcements;
 import io.culver.mailbox.watch.DialogueFollowers;
 import io.culver.mailbox.watch.Watches;
 import io.culver.mailbox.work.Step;
+import io.culver.model.Release;
 import io.culver.proto.dialogue.DialogueRules;
 import io.culver.storage.FileScrub;
 import io.culver.storage.StoreLayout;
@@ -216,6 +217,7 @@ public final class MailboxService implements AutoCloseable {
                                 node.clock(),
                                 node.random(),
                                 node.meters()));
+        service.upgradeEndsWhen(() -> !store.marks().release().isBefore(Release.V0_8));
         service.accounts().intents().storedIn(store.layout().get().kind());
         return service;
     }

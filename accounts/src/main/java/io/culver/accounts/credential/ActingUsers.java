@@ -17,12 +17,16 @@ public final class ActingUsers {
 
     /** Lets the user of this account act for others from now on. */
     public void add(AccountId account) {
+        credentials.intend(account, CredentialChange.ACTS_FOR_OTHERS_ON);
         credentials.put(account, new ActsForOthers());
         credentials.announce(account, CredentialChange.ACTS_FOR_OTHERS_ON);
     }
 
     /** Revokes this right, and ends the user's sessions for others. */
     public void remove(AccountId account) {
+        if (credentials.has(account, ActsForOthers.ID)) {
+            credentials.intend(account, CredentialChange.ACTS_FOR_OTHERS_OFF);
+        }
         if (credentials.delete(account, ActsForOthers.ID)) {
             credentials.announce(account, CredentialChange.ACTS_FOR_OTHERS_OFF);
         }

@@ -73,6 +73,7 @@ public final class AppPasswords {
         Octets digest = AppPasswordText.digest(secret).orElseThrow();
         String id = ID_PREFIX + Long.toHexString(random.nextLong());
         var password = new AppPassword(id, now(), terms, Optional.empty());
+        credentials.intend(account, CredentialChange.APP_PASSWORD_ADDED, terms.name());
         if (!credentials.add(account, new App(password, digest))) {
             throw new IllegalStateException("a random id was used before: " + id);
         }
@@ -111,6 +112,7 @@ public final class AppPasswords {
 
     private void revoke(AccountId account, String id, String name) {
         onRevocation.accept(account, id);
+        credentials.intend(account, CredentialChange.APP_PASSWORD_REVOKED, name);
         if (credentials.delete(account, id)) {
             credentials.announce(account, CredentialChange.APP_PASSWORD_REVOKED, name);
         }

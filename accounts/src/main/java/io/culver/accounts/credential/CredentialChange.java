@@ -13,7 +13,7 @@ public enum CredentialChange {
     ACTS_FOR_OTHERS_ON,
     ACTS_FOR_OTHERS_OFF;
 
-    /** Is called on the thread that has stored the change. */
+    /** Is called on the thread that stores the change. */
     @FunctionalInterface
     public interface Listener {
         /** Gets the name of an app password, or else an empty one. */

@@ -18,12 +18,27 @@ public final class CredentialRepository {
     private final CredentialStore store;
     private final List<CredentialChange.Listener> listeners = new CopyOnWriteArrayList<>();
 
+    private final List<CredentialChange.Listener> early = new CopyOnWriteArrayList<>();
+
     public CredentialRepository(CredentialStore store) {
         this.store = store;
     }
 
     public void onChange(CredentialChange.Listener listener) {
         listeners.add(listener);
+    }
+
+    public void beforeChange(CredentialChange.Listener listener) {
+        early.add(listener);
+    }
+
+    /** Reports a change that has passed its checks. If this fails, it must not be stored. */
+    public void intend(AccountId account, CredentialChange change) {
+        intend(account, change, "");
+    }
+
+    void intend(AccountId account, CredentialChange change, String name) {
+        early.forEach(it -> it.changed(account, change, name));
     }
 
     /** Reports a change that is stored. To be called before sessions are ended, which can fail. */
@@ -87,6 +102,11 @@ public final class CredentialRepository {
             }
         }
         throw busy();
+    }
+
+    /** Also finds one that is damaged. */
+    boolean has(AccountId account, String id) {
+        return store.list(account).stream().anyMatch(it -> it.id().equals(id));
     }
 
     /** Deletes a credential. Returns false if there is none. */

@@ -44,6 +44,7 @@ public final class SecondFactors {
     }
 
     private void require(AccountId account, Octets seed) {
+        credentials.intend(account, CredentialChange.SECOND_FACTOR_ON);
         credentials.put(account, new SecondFactor(seed, 0, List.of()));
         credentials.announce(account, CredentialChange.SECOND_FACTOR_ON);
         onRevocation.accept(account, Identity.PASSWORD);
@@ -79,6 +80,7 @@ public final class SecondFactors {
                     OneTimeCode.step(seed, code, clock.instant())
                             .orElseThrow(SecondFactors::wrongCode);
             permission.run();
+            credentials.intend(account, CredentialChange.SECOND_FACTOR_ON);
             var factor = new SecondFactor(seed, step, List.of());
             boolean isStored =
                     credentials.add(account, factor)
@@ -138,6 +140,9 @@ public final class SecondFactors {
                         .limit(RecoveryCode.COUNT)
                         .toList();
         List<Octets> hashes = codes.stream().map(RecoveryCode::hash).toList();
+        if (kind(account) == Kind.CODES) {
+            credentials.intend(account, CredentialChange.RECOVERY_CODES_MADE);
+        }
         boolean isRenewed =
                 change(
                         account,
@@ -166,6 +171,9 @@ public final class SecondFactors {
 
     /** Accepts the password alone from now on. */
     public void remove(AccountId account) {
+        if (credentials.has(account, SecondFactor.ID)) {
+            credentials.intend(account, CredentialChange.SECOND_FACTOR_OFF);
+        }
         if (credentials.delete(account, SecondFactor.ID)) {
             credentials.announce(account, CredentialChange.SECOND_FACTOR_OFF);
         }

@@ -65,7 +65,8 @@ public final class RevokedLogins implements AccessChange.Listener {
     }
 
     /**
-     * The listener gets each account of which {@link #end(SessionFilter)} has ended all sessions.
+     * The listener gets each account of which {@link #end(SessionFilter)} is about to end all
+     * sessions.
      */
     public void onEndByCommand(Consumer<AccountId> other) {
         commandListener = other;
@@ -79,8 +80,8 @@ public final class RevokedLogins implements AccessChange.Listener {
         var selected = new AtomicInteger();
         int silent = sessions.list(filter, page -> selected.addAndGet(page.size()));
         if (filter instanceof SessionFilter.OfAccount(var account)) {
-            endAll(account, SessionEndReason.OPERATOR);
             commandListener.accept(account);
+            endAll(account, SessionEndReason.OPERATOR);
         } else {
             sessions.end(filter, SessionEndReason.OPERATOR);
         }

@@ -213,9 +213,17 @@ public final class AccountSections {
             new Section(
                     "journal-ended PART",
                     "digest of a domain or a group",
-                    "when it was last erased, in ISO 8601",
-                    Bound.readByName("erased domains and groups / 256"),
+                    "when it was last erased, or a group last gained or lost users, in ISO 8601",
+                    Bound.readByName("erased domains, and a few for each group / 256"),
                     Fate.ofInstallation(SHIPPED, SKIPPED, Erasure.leaves("a digest")));
+
+    public static final Section MTA_LOGINS =
+            new Section(
+                    "mta-logins PART",
+                    "digest of a login name",
+                    "digests of the clients, accounts and credentials of its last 32 logins at the MTA",
+                    Bound.readByName("names that have sent mail / 4,096"),
+                    Fate.ofInstallation(Fate.Standby.LOCAL, SKIPPED, Erasure.leaves("digests")));
 
     public static final Section DELETED_AT =
             new Section(
@@ -269,6 +277,7 @@ public final class AccountSections {
                     UNCONFIRMED_GROUPS,
                     ALIASES_IN,
                     ENDED,
+                    MTA_LOGINS,
                     DELETED_AT);
 
     private AccountSections() {}

@@ -9,13 +9,17 @@ import io.culver.model.Undelivered;
 import io.culver.proto.IdCodec;
 import io.culver.proto.client.CallLimits;
 import io.culver.proto.client.Calls;
+import io.culver.proto.mailbox.v1.CheckLoginRequest;
 import io.culver.proto.mailbox.v1.DirectoryGrpc;
 import io.culver.proto.mailbox.v1.ExpandGroupRequest;
 import io.culver.proto.mailbox.v1.FindRecipientRequest;
 import io.culver.proto.mailbox.v1.FindRecipientResponse;
 import io.culver.proto.mailbox.v1.HasRoomRequest;
 import io.culver.proto.mailbox.v1.QuotasGrpc;
+import io.culver.proto.mailbox.v1.SubmissionGrpc;
 import io.culver.proto.routing.Nodes;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
 import java.util.List;
 import java.util.Optional;
 
@@ -57,6 +61,25 @@ public final class GrpcOwners implements Owners {
     public List<String> expand(LoginName address) {
         var request = ExpandGroupRequest.newBuilder().setAddress(address.value()).build();
         return calls.read(() -> directory(address).expandGroup(request)).getAddressesList();
+    }
+
+    @Override
+    public boolean hasLoginEnded(LoginName user, String client) {
+        var request =
+                CheckLoginRequest.newBuilder().setUser(user.value()).setClient(client).build();
+        try {
+            return calls.read(() -> submission(user).checkLogin(request)).getHasEnded();
+        } catch (StatusRuntimeException failure) {
+            if (failure.getStatus().getCode() != Status.Code.UNIMPLEMENTED) {
+                throw failure;
+            }
+            return false; // a node of 0.7, during a rolling upgrade
+        }
+    }
+
+    private SubmissionGrpc.SubmissionBlockingStub submission(LoginName user) {
+        return Calls.within(
+                CallLimits.CALL, SubmissionGrpc.newBlockingStub(nodes.ofKey(user.value())));
     }
 
     private DirectoryGrpc.DirectoryBlockingStub directory(LoginName address) {

@@ -13,6 +13,9 @@ import java.util.Optional;
  * now.
  */
 public interface Owners {
+    /** After it, Postfix closes the connection, and mail clients open another. */
+    String LOG_IN_AGAIN = "421 4.7.0 This login has ended; log in again";
+
     /** Why an address is looked up. */
     enum Purpose {
         /** Its mail bounces if nobody has it. So the lookup fails while accounts may be missing. */
@@ -45,6 +48,18 @@ public interface Owners {
      */
     record Owner(
             AccountId account, List<String> senders, boolean isCatchAll, boolean isSuspended) {}
+
+    /**
+     * Whether a connection that has logged in under this name must log in again.
+     *
+     * @param client its IP address; empty if the MTA does not report it
+     */
+    boolean hasLoginEnded(LoginName user, String client);
+
+    /** As {@link #hasLoginEnded}, for any text that an MTA sends as a login name. */
+    default boolean mustLogInAgain(String user, String client) {
+        return nameOf(user).filter(it -> hasLoginEnded(it, client)).isPresent();
+    }
 
     /** The addresses of the users behind a group's address; none for any other. */
     List<String> expand(LoginName address);

@@ -12,12 +12,25 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * The policy that refuses mail for full accounts. It leaves all other mail to the MTA's next rule.
+ * The policy that refuses mail for full accounts, and from connections whose login has ended. It
+ * leaves all other mail to the MTA's next rule.
  */
 final class QuotaPolicy {
     private static final String QUESTION = "room";
+
+    /** Also the context in which Postfix asks only about the login. */
+    private static final String LOGIN = "login";
+
     private static final String UNDECIDED = "DUNNO";
-    private static final Set<String> READ = Set.of("request", "sender", "recipient", "size");
+    private static final Set<String> READ =
+            Set.of(
+                    "request",
+                    "sender",
+                    "recipient",
+                    "size",
+                    "sasl_username",
+                    "client_address",
+                    "policy_context");
     private static final Pattern SIZE = Pattern.compile("[0-9]{1,18}");
 
     private final Owners owners;
@@ -59,16 +72,34 @@ final class QuotaPolicy {
             log.malformed("The request is no smtpd_access_policy");
             return false;
         }
+        connection.write("action=" + action(request) + "\n\n");
+        return true;
+    }
+
+    private String action(Map<String, String> request) {
+        String user = request.getOrDefault("sasl_username", "");
+        String action =
+                user.isEmpty()
+                        ? UNDECIDED
+                        : loginAction(user, request.getOrDefault("client_address", ""));
+        if (!action.equals(UNDECIDED) || LOGIN.equals(request.get("policy_context"))) {
+            return action;
+        }
         String size = request.getOrDefault("size", "");
         long octets = SIZE.matcher(size).matches() ? Long.parseLong(size) : 0;
-        connection.write(
-                "action="
-                        + action(
-                                request.getOrDefault("sender", ""),
-                                request.getOrDefault("recipient", ""),
-                                octets)
-                        + "\n\n");
-        return true;
+        return action(
+                request.getOrDefault("sender", ""), request.getOrDefault("recipient", ""), octets);
+    }
+
+    private String loginAction(String user, String client) {
+        try {
+            boolean hasEnded = owners.mustLogInAgain(user, client);
+            log.answered(LOGIN, user, !hasEnded);
+            return hasEnded ? Owners.LOG_IN_AGAIN : UNDECIDED;
+        } catch (RuntimeException failure) {
+            log.deferred(LOGIN, user, failure);
+            return "DEFER_IF_PERMIT 4.3.0 The account is unavailable; try again later";
+        }
     }
 
     /** What is cut off is too long for an address. */

@@ -83,7 +83,10 @@ final class Socketmap {
     private Optional<String> find(String table, String address) {
         return switch (table) {
             case BLOCKED ->
-                    Optional.of("REJECT This account may not send").filter(_ -> !maySend(address));
+                    maySend(address)
+                            ? Optional.of(Owners.LOG_IN_AGAIN)
+                                    .filter(_ -> owners.mustLogInAgain(address, ""))
+                            : Optional.of("REJECT This account may not send");
             case GROUPS -> members(address);
             case SENDERS ->
                     owners.ownerOf(address, Owners.Purpose.SENDING).flatMap(Socketmap::sender);

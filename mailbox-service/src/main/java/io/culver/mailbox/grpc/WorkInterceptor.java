@@ -41,6 +41,7 @@ public final class WorkInterceptor implements ServerInterceptor {
                     "Directory/LogIn",
                     "Directory/Authenticate",
                     "Directory/BeginScram",
+                    "Submission/CheckLogin",
                     "Submission/LogIn",
                     "Submission/BeginScram");
 

@@ -19,7 +19,7 @@ public final class MethodCallers {
             culver.mailbox.v1.Directory   | primary | frontend-imap | LogIn BeginScram Renew
             culver.mailbox.v1.Directory   | any     | search        | AccountIds
             culver.mailbox.v1.Directory   | primary | lmtp          | FindRecipient ExpandGroup
-            culver.mailbox.v1.Submission  | primary | lmtp          | LogIn BeginScram
+            culver.mailbox.v1.Submission  | primary | lmtp          | LogIn BeginScram CheckLogin
             culver.mailbox.v1.Quotas      | primary | lmtp          | HasRoom
             culver.mailbox.v1.Sweeping    | any     | mailbox       | TakesSlices Sweep ResumeReceivers
             culver.mailbox.v1.AccountJobs | any     | mailbox       | RunJob
