@@ -1,6 +1,7 @@
 package io.culver.mailbox;
 
 import io.culver.mailbox.contents.SendingCheck;
+import io.culver.mailbox.owner.Bookmark;
 import io.culver.mailbox.owner.LogReceiver;
 import io.culver.mailbox.owner.LogReceiver.Decided;
 import io.culver.model.AccountId;
@@ -83,7 +84,17 @@ public final class CoreHooks {
     private LogReceiver.Ended beforeCommit(AccountId account, List<LogReceiver.Decided> entries) {
         List<LogReceiver.Ended> all = new ArrayList<>(receivers.size());
         receivers.forEach(it -> all.add(it.beforeCommit(account, entries)));
-        return (base, isAppended) -> all.forEach(it -> it.accept(base, isAppended));
+        return new LogReceiver.Ended() {
+            @Override
+            public void accept(Bookmark base, boolean isAppended) {
+                all.forEach(it -> it.accept(base, isAppended));
+            }
+
+            @Override
+            public void refused() {
+                all.forEach(LogReceiver.Ended::refused);
+            }
+        };
     }
 
     void resume(AccountId account, int receiver) {

@@ -219,7 +219,15 @@ final class GroupCommit {
         try {
             AppendOutcome outcome = permit.get(() -> committer.append(base.head(), commit));
             isAppended = outcome instanceof AppendOutcome.Appended;
+            if (outcome instanceof AppendOutcome.Lost) {
+                ended.refused();
+            }
             return outcome;
+        } catch (MailException failure) {
+            if (failure.error() != MailError.OUTCOME_UNKNOWN) {
+                ended.refused();
+            }
+            throw failure;
         } finally {
             ended.accept(
                     new Bookmark(base.state(), base.head().predecessor(account), isOutline),

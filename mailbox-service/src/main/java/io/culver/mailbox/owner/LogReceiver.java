@@ -43,6 +43,9 @@ public interface LogReceiver {
     interface Ended {
         /** Gets the account before the commit, and whether the commit is known to be appended. */
         void accept(Bookmark base, boolean isAppended);
+
+        /** Is called first if the commit is known not to be in the log. */
+        default void refused() {}
     }
 
     /**

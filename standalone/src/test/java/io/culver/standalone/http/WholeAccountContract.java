@@ -61,6 +61,7 @@ abstract class WholeAccountContract {
                     "arriving-XYZ",
                     "journal-former-XYZ", // only of deleted accounts
                     "journal-left-XYZ",
+                    "unconfirmed-groups HASH",
                     "journal-ldap-XYZ",
                     "journal-oidc-XYZ",
                     "journal-deleted-XYZ",

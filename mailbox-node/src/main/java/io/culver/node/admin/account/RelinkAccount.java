@@ -26,12 +26,13 @@ public record RelinkAccount(
     @Override
     public Done run(Call<PasswordTopic> on) {
         AccountId id = on.accounts().find(account);
-        on.topic().leavers().relink(id);
-        on.topic().leavers().link(on.accounts().names().entry(account));
-        // Another password opens the account now.
+
+        // Another password will open the account.
         on.topic()
                 .trail()
                 .record(id, AccessEvent.of(AccessTrail.Kind.PASSWORD_CHANGED, "account relink"));
+        on.topic().leavers().relink(id);
+        on.topic().leavers().link(on.accounts().names().entry(account));
         return new Done();
     }
 

@@ -63,16 +63,23 @@ public record ChangeSender(
         if (!remove) {
             on.topic().ownPassword().require(on.caller(), owner, presentPassword);
             requireOtherUser(on, owner.account());
-            on.topic().delegates().add(owner, user.name());
+            on.topic()
+                    .delegates()
+                    .add(
+                            owner,
+                            user.name(),
+                            () -> record(on, owner, AccessTrail.Kind.SENDER_ADDED));
             if (!on.caller().owns(owner.account())) {
                 on.directory()
                         .find(user.name())
                         .ifPresent(it -> on.topic().unpaused().confirm(owner, it.account()));
             }
-            record(on, owner, AccessTrail.Kind.SENDER_ADDED);
-        } else if (on.topic().delegates().remove(owner.account(), user.name())) {
-            record(on, owner, AccessTrail.Kind.SENDER_REMOVED);
-        } else {
+        } else if (!on.topic()
+                .delegates()
+                .remove(
+                        owner.account(),
+                        user.name(),
+                        () -> record(on, owner, AccessTrail.Kind.SENDER_REMOVED))) {
             return new Changed(true);
         }
         return new Changed(false);

@@ -94,6 +94,11 @@ public record Delegates(Registry registry, AccountDirectory directory, LoginsByA
 
     /** Can be repeated. Fails with {@code LIMIT}. */
     public void add(DirectoryEntry owner, LoginName name) {
+        add(owner, name, () -> {});
+    }
+
+    /** The same, with a step that runs before the right is stored. */
+    public void add(DirectoryEntry owner, LoginName name, Runnable first) {
         Optional<DirectoryEntry> user = directory.find(name);
         var added = new Delegate(name, user.map(it -> it.account().toString()));
         UnaryOperator<Row> adding = row -> new Row(with(row.delegates, added), row.owners);
@@ -108,6 +113,7 @@ public record Delegates(Registry registry, AccountDirectory directory, LoginsByA
                     user.get().account(),
                     row -> new Row(row.delegates, plus(row.owners, owner.account().toString())));
         }
+        first.run();
         changeDelegates(owner.account(), adding);
     }
 
@@ -116,6 +122,11 @@ public record Delegates(Registry registry, AccountDirectory directory, LoginsByA
      * right.
      */
     public boolean remove(AccountId owner, LoginName name) {
+        return remove(owner, name, () -> {});
+    }
+
+    /** The same, with a step that runs before a right is removed. */
+    public boolean remove(AccountId owner, LoginName name, Runnable first) {
         var named = new Delegate(name, directory.find(name).map(it -> it.account().toString()));
         List<Delegate> removed =
                 row(owner).delegates.stream()
@@ -123,6 +134,9 @@ public record Delegates(Registry registry, AccountDirectory directory, LoginsByA
                                 (it.matches(named) && !isFormerHolder(it, named))
                                         || wasDeletedAs(it, name))
                         .toList();
+        if (!removed.isEmpty()) {
+            first.run();
+        }
         removeIf(owner, removed::contains);
         return !removed.isEmpty();
     }

@@ -56,9 +56,10 @@ public record MakeLoginLink(
                         .holder()
                         .map(Callers::of)
                         .orElse(Caller.OPERATOR);
+        topic.trail().record(on.caller(), entry.account(), AccessTrail.Kind.LOGIN_LINK_MADE);
         Secret token =
                 topic.links().make(topic.callers().of(entry.login(), entry.account()), maker);
-        topic.trail().record(on.caller(), entry.account(), AccessTrail.Kind.LOGIN_LINK_MADE);
+
         return new Made(
                 Secret.of(console.resolve("/login/link?key=" + TextForms.format(token)).toString()),
                 end);

@@ -1,18 +1,23 @@
 package io.culver.node.frame.audit;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.mailbox.domain.Change;
+import io.culver.mailbox.owner.Bookmark;
 import io.culver.mailbox.owner.CallOrigin;
 import io.culver.mailbox.owner.LogReceiver;
 import io.culver.model.AccountId;
 import io.culver.model.LoginName;
+import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.node.frame.api.Caller;
 import io.culver.node.frame.api.PrivateText;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
@@ -26,10 +31,26 @@ import org.slf4j.LoggerFactory;
  * Records what was done to the ways into an account, and by whom. The account's log cannot have
  * this, as it takes no entry while the account is moved or damaged. Thread-safe.
  *
- * <p>Recording does not fail: the change is made, and its result may be shown only once.
+ * <p>A line is written before its change, so no crash loses it. If the store cannot take the line
+ * of a change that gives access, recording fails, and so must the change. All else goes on without
+ * a line.
  */
 public final class AccessTrail {
     private static final Logger log = LoggerFactory.getLogger(AccessTrail.class);
+
+    /** These open a way into the account. */
+    private static final Set<Kind> GIVING =
+            Set.of(
+                    Kind.APP_PASSWORD_ADDED,
+                    Kind.SECOND_FACTOR_OFF,
+                    Kind.FORWARD_ADDED,
+                    Kind.ACTS_FOR_OTHERS_ON,
+                    Kind.RECOVERY_CODES_MADE,
+                    Kind.LOGIN_LINK_MADE,
+                    Kind.SHARE_ADDED,
+                    Kind.PUSH_ADDED,
+                    Kind.CONSENT_GIVEN,
+                    Kind.SENDER_ADDED);
 
     /** What was done. A version cannot read a row or a result with a kind that it does not know. */
     public enum Kind {
@@ -113,7 +134,7 @@ public final class AccessTrail {
     }
 
     /**
-     * Adds what finds the events in a committed change of rights or annotations.
+     * Adds what finds the events in a change of rights or annotations.
      *
      * @param sends whether a change sends mail elsewhere. A password that may not send cannot make
      *     it
@@ -125,7 +146,10 @@ public final class AccessTrail {
         senders.add(sends);
     }
 
-    /** Sets what gets the events of each change, too. It must not fail. */
+    /**
+     * Sets what gets the events of each commit and credential once they are stored. It must not
+     * fail.
+     */
     public void onEvents(BiConsumer<AccountId, List<AccessEvent>> other) {
         listener = other;
     }
@@ -140,7 +164,7 @@ public final class AccessTrail {
         isArriving = arriving;
     }
 
-    /** Records a change that the current call has made. */
+    /** Records a change that the current call is about to make. */
     public void record(AccountId account, AccessEvent event) {
         write(account, List.of(event), () -> current(account), Optional.empty());
     }
@@ -165,11 +189,20 @@ public final class AccessTrail {
         write(account, List.of(event), by, Optional.of(TrailLimits.ONE_USE));
     }
 
+    /** Reports a change that is stored, after {@link #record}. */
+    void made(AccountId account, List<AccessEvent> events) {
+        if (!events.isEmpty() && isPrimary.getAsBoolean()) {
+            listener.accept(account, events);
+        }
+    }
+
     /**
-     * Records the events of entries that were appended. Entries without any cost no call of the
-     * store.
+     * Records the events of entries that are about to be appended, and removes their lines again if
+     * that is refused. Entries without any cost no call of the store.
      */
-    void committed(AccountId account, List<LogReceiver.Decided> entries) {
+    LogReceiver.Ended beforeCommit(AccountId account, List<LogReceiver.Decided> entries) {
+        List<AccessEvent> all = new ArrayList<>();
+        List<List<TrailLine>> written = new ArrayList<>();
         for (LogReceiver.Decided step : entries) {
             boolean mayMatter =
                     step.change() instanceof Change.AclChanged
@@ -177,8 +210,34 @@ public final class AccessTrail {
             if (mayMatter && !isArriving.test(account)) {
                 List<AccessEvent> events =
                         finders.stream().flatMap(it -> it.apply(step).stream()).toList();
-                write(account, events, () -> authors.of(account, step), Optional.empty());
+                all.addAll(events);
+                write(account, events, () -> authors.of(account, step), Optional.empty())
+                        .ifPresent(written::add);
             }
+        }
+        return new LogReceiver.Ended() {
+            @Override
+            public void accept(Bookmark base, boolean isAppended) {
+                if (isAppended) {
+                    made(account, all);
+                }
+            }
+
+            @Override
+            public void refused() {
+                written.forEach(lines -> remove(account, lines));
+            }
+        };
+    }
+
+    private void remove(AccountId account, List<TrailLine> lines) {
+        try {
+            rows.remove(account, lines);
+        } catch (MailException failure) {
+            log.atDebug()
+                    .addKeyValue("account", account)
+                    .setCause(failure)
+                    .log("Line of a change that failed stays in the user's history");
         }
     }
 
@@ -186,24 +245,33 @@ public final class AccessTrail {
         return authors.of(account, CallOrigin.current(), CallOrigin.consoleUser());
     }
 
-    private void write(
+    @CanIgnoreReturnValue
+    private Optional<List<TrailLine>> write(
             AccountId account,
             List<AccessEvent> events,
             Supplier<TrailAuthor> by,
             Optional<Duration> quiet) {
         if (events.isEmpty() || !isPrimary.getAsBoolean()) {
-            return;
+            return Optional.empty();
         }
         try {
-            rows.add(account, events, by.get(), quiet);
+            return Optional.of(rows.add(account, events, by.get(), quiet));
         } catch (MailException failure) {
+            if (failure.isTemporary()
+                    && events.stream().anyMatch(it -> GIVING.contains(it.kind()))) {
+                throw failure.error() == MailError.UNAVAILABLE
+                        ? failure
+                        : new MailException(
+                                MailError.UNAVAILABLE,
+                                "The audit trail cannot be written; try again");
+            }
             log.atWarn()
                     .addKeyValue("account", account)
                     .addKeyValue(
                             "kinds", events.stream().map(AccessEvent::kind).distinct().toList())
                     .addKeyValue("reason", failure.getMessage())
                     .log("Change of access is missing from the user's history");
+            return Optional.empty();
         }
-        listener.accept(account, events);
     }
 }

@@ -47,9 +47,11 @@ public record AuditTopic(AccessTrail trail, TrailRows rows, BooleanSupplier isPr
         var topic = new AuditTopic(trail, rows, isPrimary);
 
         core.hooks().onDecision((account, step) -> topic.requireSender(accounts, account, step));
-        core.hooks().onCommit(topic::afterCommit);
-        accounts.onCredentialChange((account, change, name) ->
+        core.hooks().onCommit(trail::beforeCommit);
+        accounts.beforeCredentialChange((account, change, name) ->
                 trail.record(account, AccessEvent.of(kindOf(change), name)));
+        accounts.onCredentialChange((account, change, name) ->
+                trail.made(account, List.of(AccessEvent.of(kindOf(change), name))));
         accounts.revokedLogins()
                 .onEndByCommand(
                         account -> trail.record(account, AccessEvent.of(Kind.SESSIONS_ENDED)));
@@ -70,14 +72,6 @@ public record AuditTopic(AccessTrail trail, TrailRows rows, BooleanSupplier isPr
                     MailError.PERMISSION_DENIED,
                     "This password may not send mail, so it cannot set a forward, a reply or a copy");
         }
-    }
-
-    private LogReceiver.Ended afterCommit(AccountId account, List<LogReceiver.Decided> entries) {
-        return (_, isAppended) -> {
-            if (isAppended) {
-                trail.committed(account, entries);
-            }
-        };
     }
 
     private static Kind kindOf(CredentialChange change) {

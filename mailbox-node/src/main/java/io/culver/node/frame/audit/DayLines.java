@@ -6,6 +6,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Adds lines to those of one day. No line ever makes room for another. Each kind has its own room;
@@ -35,6 +36,17 @@ final class DayLines {
                 && !place(line.abridgedTo(line.by().name()), TrailLimits.NAMED_OCTETS)) {
             var _ = place(line.abridgedTo(Optional.empty()), Integer.MAX_VALUE);
         }
+    }
+
+    /** Counts an event less, in the line in which {@link #add} has counted it. */
+    void remove(TrailLine line) {
+        Stream.of(line, line.abridgedTo(line.by().name()), line.abridgedTo(Optional.empty()))
+                .flatMap(form -> lines.stream().filter(form::repeats))
+                .findFirst()
+                .ifPresent(it -> {
+                    lines.set(lines.indexOf(it), it.withOneLess());
+                    lines.removeIf(each -> each.count() == 0);
+                });
     }
 
     /** Returns false if the line is new, and its kind would then exceed the room. */

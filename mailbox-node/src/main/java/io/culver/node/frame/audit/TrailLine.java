@@ -50,6 +50,10 @@ public record TrailLine(
                 count + other.count);
     }
 
+    TrailLine withOneLess() {
+        return new TrailLine(event, by, abridged, first, last, count - 1);
+    }
+
     /** Only the kind, the times and the author's role, with this name. */
     TrailLine abridgedTo(Optional<LoginName> name) {
         return new TrailLine(

@@ -1,5 +1,6 @@
 package io.culver.node.frame.audit;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.accounts.store.DirectoryEntry;
 import io.culver.accounts.store.DirectorySlice;
 import io.culver.accounts.store.Registry;
@@ -53,17 +54,34 @@ public final class TrailRows {
         this.clock = clock;
     }
 
-    /** Adds events in one write. See {@link DayLines} for {@code quiet}. */
-    void add(
+    /**
+     * Adds events in one write, and returns their lines. See {@link DayLines} for {@code quiet}.
+     */
+    @CanIgnoreReturnValue
+    List<TrailLine> add(
             AccountId account, List<AccessEvent> events, TrailAuthor by, Optional<Duration> quiet) {
         Instant now = clock.instant().truncatedTo(ChronoUnit.MILLIS);
+        List<TrailLine> added = events.stream().map(it -> TrailLine.of(it, by, now)).toList();
         UnaryOperator<Optional<Day>> adding =
                 row -> {
                     var lines = new DayLines(row.map(Day::lines).orElse(List.of()), quiet);
-                    events.forEach(it -> lines.add(TrailLine.of(it, by, now)));
+                    added.forEach(lines::add);
                     return Optional.of(new Day(lines.all()));
                 };
         days(account).update(Long.toString(dayOf(now)), adding);
+        return added;
+    }
+
+    /** Takes back one call of {@link #add}, whose change was not made. */
+    void remove(AccountId account, List<TrailLine> added) {
+        UnaryOperator<Optional<Day>> removing =
+                row -> {
+                    var lines =
+                            new DayLines(row.map(Day::lines).orElse(List.of()), Optional.empty());
+                    added.forEach(lines::remove);
+                    return Optional.of(new Day(lines.all())).filter(it -> !it.lines.isEmpty());
+                };
+        days(account).update(Long.toString(dayOf(added.getFirst().last())), removing);
     }
 
     /**

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.culver.accounts.AccountService;
 import io.culver.mailbox.contents.Upload;
 import io.culver.mailbox.domain.Request;
 import io.culver.mailbox.owner.AccountOwner;
@@ -13,6 +14,7 @@ import io.culver.mailbox.peer.Peers;
 import io.culver.mailbox.round.Rounds;
 import io.culver.mailbox.store.Store;
 import io.culver.mailbox.store.memory.MemoryStore;
+import io.culver.model.AccountId;
 import io.culver.model.AclIdentifier;
 import io.culver.model.Attempt;
 import io.culver.model.DataSize;
@@ -24,6 +26,7 @@ import io.culver.model.MailboxName;
 import io.culver.model.OpId;
 import io.culver.model.Rights;
 import io.culver.model.RightsChange;
+import io.culver.model.Secret;
 import io.culver.model.sieve.ScriptName;
 import io.culver.model.sieve.SeenIds;
 import io.culver.model.sieve.UserScripts;
@@ -62,6 +65,7 @@ class TrailCommitsTest {
     private final ManualClock clock = new ManualClock();
     private final Store store = MemoryStore.open();
     private final List<String> historyCalls = new CopyOnWriteArrayList<>();
+    private final List<String> writes = new CopyOnWriteArrayList<>();
     private volatile String failing = "";
     private TestNode node;
     private LoginName ada;
@@ -86,6 +90,11 @@ class TrailCommitsTest {
         }
         if (name.startsWith("Registry") && arguments.toString().contains("access")) {
             historyCalls.add(name);
+        }
+        // Former passwords are remembered first, which changes no access.
+        if (name.matches(".*\\.(add|append|replace|delete)")
+                && !arguments.toString().contains("demands")) {
+            writes.add(name + arguments);
         }
         return call.get();
     }
@@ -221,11 +230,49 @@ class TrailCommitsTest {
     }
 
     @Test
-    void aLineThatFailsDoesNotFailItsChange() {
+    void givesNoAccessWithoutALineButTakesIt() {
         failing = "Registry.add";
-        commit(SHARE);
+        assertThrows(MailException.class, () -> commit(SHARE));
+        assertEquals(0, owner.current().aclEntries());
 
-        assertEquals(1, owner.current().aclEntries());
+        failing = "";
+        commit(SHARE);
+        failing = "Registry.replace";
+        commit(share(false, ""));
+        assertEquals(0, owner.current().aclEntries());
+    }
+
+    @Test
+    void aRepetitionThatFailsLeavesTheEarlierLine() {
+        commit(SHARE);
+        commit(share(false, ""));
+        failing = "AccountLog.append";
+        assertThrows(MailException.class, () -> commit(SHARE));
+
+        var show = new ShowAccessTrail(ada, Optional.empty(), Optional.empty());
+        var steps = node.node.dispatcher().run(show, Caller.OPERATOR).changes();
+        assertEquals(2, steps.size());
+        assertTrue(steps.stream().allMatch(it -> it.repeated().isEmpty()));
+    }
+
+    @Test
+    void aLineIsStoredBeforeItsChange() {
+        AccountId id = owner.account();
+        AccountService accounts = node.core().accounts();
+        List<Runnable> changes =
+                List.of(
+                        () -> commit(SHARE),
+                        () -> node.accounts().setPassword(ada, Secret.of("another one")),
+                        () -> accounts.actingUsers().add(id),
+                        () -> accounts.actingUsers().remove(id),
+                        () -> accounts.secondFactors().require(id),
+                        () -> accounts.secondFactors().remove(id));
+        for (Runnable change : changes) {
+            writes.clear();
+            change.run();
+            assertTrue(
+                    writes.size() > 1 && writes.getFirst().contains("access"), writes.toString());
+        }
     }
 
     @ParameterizedTest

@@ -27,6 +27,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 
 /**
  * The subscriptions of each account, as one row of the registry: the log would keep their addresses
@@ -89,20 +90,20 @@ public final class PushSubscriptions {
      */
     @CanIgnoreReturnValue
     private List<StoredPush> change(AccountId account, Consumer<Row> edit) {
-        List<StoredPush> before = new ArrayList<>();
-        Consumer<Row> remembering =
-                row -> {
-                    before.clear();
-                    before.addAll(row.subscriptions);
-                    edit.accept(row);
+        var events = new PushEvents(environment.trail(), account);
+        UnaryOperator<Optional<Row>> recorded =
+                stored -> {
+                    Optional<Row> next = edited(stored, edit);
+                    List<StoredPush> before =
+                            subscriptions(stored).stream().filter(it -> !hasExpired(it)).toList();
+                    events.record(before, subscriptions(next));
+                    return next;
                 };
-        List<StoredPush> after =
-                table(account)
-                        .update(account.toString(), stored -> edited(stored, remembering))
-                        .map(Row::subscriptions)
-                        .orElse(List.of());
-        new PushEvents(environment.trail(), account).record(before, after);
-        return after;
+        return subscriptions(table(account).update(account.toString(), recorded));
+    }
+
+    private static List<StoredPush> subscriptions(Optional<Row> row) {
+        return row.map(Row::subscriptions).orElse(List.of());
     }
 
     /** Absent if nothing is left, which deletes the row. */

@@ -76,6 +76,11 @@ record LostCredentials(Rescue rescue, AccountRecord own, AccountRecord there) {
                         : "the password was changed";
         return LostChange.comment(login(), text)
                 .repeatedBy(() -> {
+                    if (!mayBeRenewed) {
+                        rescue.parts()
+                                .credentials()
+                                .intend(account(), CredentialChange.PASSWORD_CHANGED);
+                    }
                     replace(rescue, account(), it -> withHash(it, hash), AccessChange.PASSWORD);
                     if (!mayBeRenewed) {
                         rescue.parts()
@@ -192,6 +197,7 @@ record LostCredentials(Rescue rescue, AccountRecord own, AccountRecord there) {
 
     private void require(SecondFactor factor) {
         rescue.parts().revokedLogins().revoked(account(), Identity.PASSWORD);
+        rescue.parts().credentials().intend(account(), CredentialChange.SECOND_FACTOR_ON);
         rescue.parts().credentials().put(account(), factor);
         rescue.parts().credentials().announce(account(), CredentialChange.SECOND_FACTOR_ON);
         rescue.parts().revokedLogins().revoked(account(), Identity.PASSWORD);
