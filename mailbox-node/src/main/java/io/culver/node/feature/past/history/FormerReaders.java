@@ -33,14 +33,13 @@ public final class FormerReaders {
             MailboxName home, AccessControlList present, NewReaders rule) {
         Map<AccessControlList, Instant> former =
                 lists.getOrDefault(home, Map.of(AccessControlList.NONE, Instant.MIN));
+        boolean areAllNew = former.keySet().stream().anyMatch(it -> mayBeLifted(it, present));
         Predicate<AclEntry> isNew =
                 reader ->
                         former.entrySet().stream()
-                                .anyMatch(it ->
-                                        mayBeLifted(it.getKey(), present)
-                                                || isNew(reader, it.getKey(), it.getValue(), rule));
+                                .anyMatch(it -> isNew(reader, it.getKey(), it.getValue(), rule));
         return reading(present, false)
-                .filter(isNew)
+                .filter(it -> areAllNew || isNew.test(it))
                 .map(it -> new NewReaders.Reader(home, it))
                 .toList();
     }
