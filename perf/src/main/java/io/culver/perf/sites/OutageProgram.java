@@ -1,11 +1,11 @@
 package io.culver.perf.sites;
 
 import io.culver.mailbox.limits.HeartbeatLimits;
-import io.culver.perf.server.CqlProxy;
+import io.culver.perf.server.ClusterNode;
 import io.culver.perf.server.CqlTraffic;
 import io.culver.perf.server.CulverBuild;
-import io.culver.perf.server.SiteProcess;
-import io.culver.perf.server.StoreSetting;
+import io.culver.perf.server.CulverCluster;
+import io.culver.perf.server.SiteCluster;
 import io.culver.testkit.cassandra.CassandraNode;
 import io.culver.testkit.cassandra.CassandraProcess;
 import io.culver.testkit.cassandra.CommitLogSync;
@@ -18,11 +18,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.stream.IntStream;
 
 /**
- * {@code perf/outage}: what the work of a busy hour costs on Cassandra after a restart, and after a
+ * {@code perf/outage}: what the work of a busy hour costs a cluster after a restart, and after a
  * gap in the store's heartbeat. It does that work without pauses.
  */
 public final class OutageProgram {
@@ -40,17 +39,21 @@ public final class OutageProgram {
                     "STORE * +FLAGS (\\Flagged)",
                     "STORE * +FLAGS (\\Answered)");
 
-    private record Cost(CqlTraffic traffic, Duration culver, Duration cassandra) {}
+    /** Two mailbox nodes, and one process of each other role. */
+    private static final CulverCluster.Size SIZE = new CulverCluster.Size(2, 1, 1, 1);
+
+    private record Cost(CqlTraffic traffic, Duration mailboxes, Duration cassandra) {}
 
     private final CassandraProcess cassandra;
-    private final SiteProcess site;
-    private final CqlProxy proxy;
+    private final CulverCluster cluster;
+    private final SiteCluster site;
     private final List<String> accounts;
 
-    private OutageProgram(CassandraProcess cassandra, SiteProcess site, CqlProxy proxy, int count) {
+    private OutageProgram(
+            CassandraProcess cassandra, CulverCluster cluster, SiteCluster site, int count) {
         this.cassandra = cassandra;
+        this.cluster = cluster;
         this.site = site;
-        this.proxy = proxy;
         accounts = IntStream.range(0, count).mapToObj(it -> "user" + it).toList();
     }
 
@@ -70,20 +73,18 @@ public final class OutageProgram {
     static String measure(CulverBuild build, Path directory, int accounts, int messages)
             throws IOException, InterruptedException {
         try (CassandraProcess cassandra =
-                        CassandraNode.ring(1, _ -> NodeSetting.ofLongLife(CommitLogSync.BATCH))
-                                .getFirst();
-                CqlProxy proxy = CqlProxy.before(cassandra.contactPoint());
-                var site =
-                        new SiteProcess(
-                                build,
-                                directory,
-                                new StoreSetting.Cassandra(
-                                        proxy.address(), cassandra.datacenter(), "outage"),
-                                Map.of("culver.mailbox.swept-accounts-per-second", 0))) {
-            var program = new OutageProgram(cassandra, site, proxy, accounts);
-            program.fill(messages);
-            return program.after("a restart", Duration.ZERO)
-                    + program.after("an outage", HeartbeatLimits.GAP);
+                CassandraNode.ring(1, _ -> NodeSetting.ofLongLife(CommitLogSync.BATCH))
+                        .getFirst()) {
+            var cluster =
+                    new CulverCluster(
+                            SIZE, directory, build, "", cassandra.contactPoint(), "outage");
+            cluster.set("mailbox.swept-accounts-per-second", 0);
+            try (var site = new SiteCluster(cluster)) {
+                var program = new OutageProgram(cassandra, cluster, site, accounts);
+                program.fill(messages);
+                return program.after("a restart", Duration.ZERO)
+                        + program.after("an outage", HeartbeatLimits.GAP);
+            }
         }
     }
 
@@ -99,15 +100,21 @@ public final class OutageProgram {
                 }
             }
         }
-        site.kill();
-        site.start();
+        stopMailboxNodes(Duration.ZERO);
         deliverToAll();
     }
 
-    private String after(String what, Duration stop) throws IOException, InterruptedException {
-        site.kill();
+    /** One running node would keep the heartbeat going, so all are killed. */
+    private void stopMailboxNodes(Duration stop) throws IOException, InterruptedException {
+        for (ClusterNode node : cluster.mailboxes()) {
+            node.kill();
+        }
         Thread.sleep(stop);
-        site.start();
+        cluster.start();
+    }
+
+    private String after(String what, Duration stop) throws IOException, InterruptedException {
+        stopMailboxNodes(stop);
         Cost begin = costSoFar();
         deliverToAll();
         Cost first = costSoFar();
@@ -153,7 +160,11 @@ public final class OutageProgram {
     }
 
     private Cost costSoFar() {
-        return new Cost(proxy.traffic(), site.processorTime(), cassandra.processorTime());
+        Duration mailboxes =
+                cluster.mailboxes().stream()
+                        .map(ClusterNode::processorTime)
+                        .reduce(Duration.ZERO, Duration::plus);
+        return new Cost(cluster.proxy().traffic(), mailboxes, cassandra.processorTime());
     }
 
     private String perAccount(Cost before, Cost after) {
@@ -161,9 +172,9 @@ public final class OutageProgram {
         CqlTraffic traffic = after.traffic.since(before.traffic);
         return String.format(
                 Locale.ROOT,
-                "%.1f statements; processor time: Culver %.0f ms, Cassandra %.0f ms (in all: %s)",
+                "%.1f statements; processor time: mailbox nodes %.0f ms, Cassandra %.0f ms (in all: %s)",
                 (traffic.total().statements() - traffic.ofNodes().statements()) / count,
-                after.culver.minus(before.culver).toMillis() / count,
+                after.mailboxes.minus(before.mailboxes).toMillis() / count,
                 after.cassandra.minus(before.cassandra).toMillis() / count,
                 traffic.text());
     }
