@@ -163,6 +163,33 @@ class OperationsTest {
     }
 
     @Test
+    void aCommandForACopyOfTheDirectoryDoesNotReachTheOriginal(@TempDir Path copy)
+            throws Exception {
+        Commands.addAccount(client, "copied");
+        try (var files = Files.newDirectoryStream(data, "administration.*")) {
+            for (Path file : files) {
+                Files.copy(file, copy.resolve(file.getFileName()));
+            }
+        }
+
+        Commands.refuses(
+                "is a copy of " + data.toRealPath(),
+                "account",
+                "delete",
+                "copied",
+                "--data=" + copy);
+        Commands.logIn(server, "copied").close();
+    }
+
+    @Test
+    void aLinkToTheDirectoryIsNoCopy(@TempDir Path other) throws Exception {
+        Path link = Files.createSymbolicLink(other.resolve("link"), data);
+
+        assertEquals(
+                new AdministrationFiles(data).readPort(), new AdministrationFiles(link).readPort());
+    }
+
+    @Test
     void changesAccountsAndGroups() throws InterruptedException {
         var operations = new OperationsClient(client.channel());
         var first = new LoginName("first@example.org");
