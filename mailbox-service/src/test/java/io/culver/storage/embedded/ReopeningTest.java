@@ -68,8 +68,10 @@ class ReopeningTest {
     static final class WithFailingDisk {
         private final WriteErrors disk;
         private final Database database;
+        private final Path backup;
 
-        private WithFailingDisk(WriteErrors disk, Database database) {
+        private WithFailingDisk(WriteErrors disk, Database database, Path backup) {
+            this.backup = backup;
             this.disk = disk;
             this.database = database;
         }
@@ -77,7 +79,7 @@ class ReopeningTest {
         public static void main(String[] arguments) throws IOException {
             Path store = Path.of(arguments[0]);
             WriteErrors disk = WriteErrors.ofThisProcess();
-            var process = new WithFailingDisk(disk, open(store));
+            var process = new WithFailingDisk(disk, open(store), store.resolveSibling("backup"));
             Call.SYNC.errors().forEach(process::failSync);
             disk.failOnce(new Fault("*/store", Call.SYNC, Errno.EIO));
             assertThrows(IOException.class, () -> DurableFiles.sync(store));
@@ -93,6 +95,9 @@ class ReopeningTest {
             assertEquals(MailError.UNAVAILABLE, refusalOf("refused", error));
             assertTrue(database.condition().stoppedBy().isPresent());
             assertTrue(has(database, "chunk", error));
+            String noBackup =
+                    assertThrows(IOException.class, () -> database.copyTo(backup)).toString();
+            assertTrue(noBackup.contains("the store's own disk takes no writes"), noBackup);
 
             disk.end();
             eventually(() -> database.condition().stoppedBy().equals(Optional.empty()));

@@ -80,7 +80,8 @@ record Manifest(
     static Manifest of(Path backup) throws IOException {
         if (!isIn(backup)) {
             throw new BackupException(
-                    "%s is no finished backup of a cluster: it has no %s", backup, FILE);
+                    "%s is no finished backup: it has neither a store of one process nor a cluster's %s",
+                    backup, FILE);
         }
         Path file = backup.resolve(FILE);
         if (JsonFiles.tree(file).path("format").asInt(0) > SHARED_FORMAT) {

@@ -285,7 +285,15 @@ public final class Database implements AutoCloseable {
                     }
                 });
         if (failure.isPresent()) {
-            throw new IOException(failure.get().getMessage(), failure.get());
+            // A store that has stopped writing says only "ShutdownInProgress".
+            String reason =
+                    reopening
+                            .stoppedBy()
+                            .map(it ->
+                                    "the store's own disk takes no writes: "
+                                            + RocksFailures.error(it))
+                            .orElse(failure.get().getMessage());
+            throw new IOException(reason, failure.get());
         }
     }
 
