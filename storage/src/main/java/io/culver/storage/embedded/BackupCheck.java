@@ -37,7 +37,7 @@ public final class BackupCheck {
     private static final String VALUES = "[0-9]+\\.(sst|blob)";
     private static final String RECORDS = "CURRENT|MANIFEST-[0-9]+|[0-9]+\\.log";
     private static final Pattern LINE =
-            Pattern.compile("[0-9a-f]+ (FORMAT|PARENT|rocksdb/(" + RECORDS + "))");
+            Pattern.compile("[0-9a-f]+ (FORMAT|PARENT|BACKUPS|rocksdb/(" + RECORDS + "))");
 
     /** Damaged files that a failure names: its text must fit into a header of gRPC. */
     private static final int NAMED = 10;
@@ -168,9 +168,11 @@ public final class BackupCheck {
             lines.append(line(file)).append('\n');
         }
         lines.append(line(StoreFormat.file(directory))).append('\n');
-        Path parent = new NoteFiles(directory).file(StoreNotes.Note.PARENT);
-        if (Files.exists(parent)) {
-            lines.append(line(parent)).append('\n');
+        for (StoreNotes.Note note : List.of(StoreNotes.Note.PARENT, StoreNotes.Note.BACKUPS)) {
+            Path file = new NoteFiles(directory).file(note);
+            if (Files.exists(file)) {
+                lines.append(line(file)).append('\n');
+            }
         }
         PrivateFiles.write(directory.resolve(Recovery.BACKUP), lines.toString());
     }
