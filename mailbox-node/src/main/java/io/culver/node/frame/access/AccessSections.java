@@ -34,7 +34,11 @@ public final class AccessSections {
                     "the account's role as an administrator or as support",
                     Bound.readByName("all administrators at most"),
                     Fate.ofAccount(
-                            SHIPPED, DROPPED, IGNORED, SKIPPED, Erasure.byTopic("with the mail")));
+                            SHIPPED,
+                            DROPPED,
+                            IGNORED,
+                            SKIPPED,
+                            Erasure.byTopic("with the mail, after the role")));
 
     static final Section ADMINISTRATORS_OF =
             new Section(
