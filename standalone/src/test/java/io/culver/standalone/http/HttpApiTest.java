@@ -392,7 +392,7 @@ class HttpApiTest {
     void leavesFilesOutOfTheArgumentsOfATask() {
         Answer task = api.awaited(token, api.post(token, "account/unpack?file=a", "text"));
         assertEquals(
-                "{\"replace\":false,\"keepRights\":false}",
+                "{\"replace\":false,\"keepRights\":false,\"takeCredentials\":false,\"asPacked\":false}",
                 task.json().path("arguments").toString());
     }
 
