@@ -90,7 +90,8 @@ class ClosedStoreTest {
                 assertTrue(mta.deliver("ada@example.org", message).startsWith("250"));
                 assertEquals(List.of(), relay.accepted());
 
-                run("cluster adopt");
+                // The former store lacks this filter, so a plain adoption would deactivate it.
+                run("cluster adopt --as-backed-up");
                 assertTrue(mta.deliver("ada@example.org", message).startsWith("250"));
                 assertEquals(2, relay.accepted().size());
             }
