@@ -44,11 +44,12 @@ public record Confirmations(
     }
 
     public static Confirmations of(AccountState state) {
-        Optional<ByteBuffer> stored = stored(state);
-        if (stored.isEmpty()) {
-            return none(state, false);
-        }
-        ByteBuffer numbers = stored.get();
+        return stored(state.annotations())
+                .map(Confirmations::read)
+                .orElseGet(() -> none(state, false));
+    }
+
+    private static Confirmations read(ByteBuffer numbers) {
         long since = numbers.getLong();
         long firstMailbox = numbers.getLong();
         boolean isDisabled = numbers.getLong() != 0;
@@ -67,18 +68,25 @@ public record Confirmations(
 
     /** A number that changes with the standing of an account that they {@link #concern}. */
     public static long period(AccountState state) {
-        return stored(state).map(ByteBuffer::getLong).orElse(0L);
+        return stored(state.annotations()).map(ByteBuffer::getLong).orElse(0L);
     }
 
     /** Whether a change of the account's standing must be written to its log. */
     public static boolean concern(AccountState state) {
-        return state.aclEntries() > 0 || stored(state).isPresent();
+        return state.aclEntries() > 0 || stored(state.annotations()).isPresent();
     }
 
-    private static Optional<ByteBuffer> stored(AccountState state) {
-        return Optional.ofNullable(state.annotations().values().get(NAME))
+    private static Optional<ByteBuffer> stored(Annotations annotations) {
+        return Optional.ofNullable(annotations.values().get(NAME))
                 .filter(it -> it.size() >= HEADER * Long.BYTES)
                 .map(it -> ByteBuffer.wrap(it.toArray()));
+    }
+
+    /** Without those that a later record of the account lacks. */
+    public Confirmations within(Annotations later) {
+        Set<Confirmable> kept = new HashSet<>(all);
+        kept.retainAll(stored(later).map(it -> read(it).all).orElse(Set.of()));
+        return new Confirmations(since, firstMailbox, isDisabled, kept);
     }
 
     /** Fails with {@code LIMIT}. */

@@ -189,6 +189,52 @@ class LaterRecordsTest {
     }
 
     @Test
+    void aConfirmationThatHasEndedStaysEnded() throws IOException {
+        Site site = siteWith(ADA, "bob");
+        var _ = giveAccess(site);
+        site.must("account disable " + ADA);
+        site.must("account confirm " + ADA);
+        assertFalse(site.must("account paused").contains(ADA));
+        Path monday = backUp(site, "monday");
+        site.must("account enable " + ADA);
+        site.must("account disable " + ADA);
+        restoreKeepingTheStore(site, monday, "former");
+
+        assertSays(site.must("cluster adopt"), "confirmations of paused");
+
+        assertSays(
+                site.must("account confirm %s --preview".formatted(ADA)),
+                "eve@example.com",
+                "shares of INBOX");
+    }
+
+    private static void setIdentity(Site site, String json) {
+        try (ImapClient ada = site.logIn(ADA)) {
+            String name = "/private/vendor/culver/identity/i000000000000";
+            ada.command("SETMETADATA \"\" (%s \"%s\")".formatted(name, json.replace("'", "\\\"")))
+                    .orThrow();
+        }
+    }
+
+    @Test
+    void anIdentityLosesTheAddressesThatWereRevoked() throws IOException {
+        Site site = siteWith(ADA);
+        setIdentity(
+                site,
+                "{'name':'Ada','bcc':[{'email':'eve@x.org'}],'replyTo':[{'email':'eve@y.org'}]}");
+        assertSays(site.must("mailbox shares " + ADA), "eve@x.org", "eve@y.org");
+        Path monday = backUp(site, "monday");
+        setIdentity(site, "{'name':'Ada'}");
+        restoreKeepingTheStore(site, monday, "former");
+
+        assertSays(site.must("cluster adopt"), "loses Bcc: eve@x.org", "loses Reply-To: eve@y.org");
+
+        String left = site.must("mailbox shares " + ADA);
+        assertSays(left, "Name: Ada");
+        assertFalse(left.contains("eve@"), left);
+    }
+
+    @Test
     void theReplacedStoreReturnsErasuresAsDeletionsAndKeepsHolds() throws IOException {
         Site site = siteWith(ADA, "bob", "cy", "dee");
         Path monday = backUp(site, "monday");

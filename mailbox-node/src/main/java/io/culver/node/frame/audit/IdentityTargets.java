@@ -1,6 +1,7 @@
 package io.culver.node.frame.audit;
 
 import io.culver.mailbox.domain.AccountState;
+import io.culver.mailbox.domain.Annotations;
 import io.culver.mailbox.domain.Request;
 import io.culver.mailbox.owner.LogReceiver;
 import io.culver.model.AnnotationName;
@@ -44,6 +45,13 @@ public final class IdentityTargets {
                     .map(it -> read(it).path(property));
         }
 
+        private boolean isKeptIn(Annotations later) {
+            return Optional.ofNullable(later.values().get(identity))
+                    .filter(it ->
+                            IdentityTargets.values(read(it).path(property)).containsAll(values))
+                    .isPresent();
+        }
+
         private ObjectNode without(ObjectNode stored) {
             return TEXTS.contains(property) ? stored.put(property, "") : stored.putNull(property);
         }
@@ -64,6 +72,11 @@ public final class IdentityTargets {
      */
     public static List<Target> revocable(AccountState state) {
         return Stream.of(ADDRESSES, TEXTS).flatMap(it -> of(state, it).stream()).toList();
+    }
+
+    /** Those of {@link #revocable} with a value that a later record of the account lacks. */
+    public static List<Target> revokedSince(AccountState state, Annotations later) {
+        return revocable(state).stream().filter(it -> !it.isKeptIn(later)).toList();
     }
 
     private static List<String> values(JsonNode property) {

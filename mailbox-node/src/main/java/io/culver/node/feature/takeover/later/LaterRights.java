@@ -2,6 +2,7 @@ package io.culver.node.feature.takeover.later;
 
 import io.culver.mailbox.domain.AccountState;
 import io.culver.mailbox.domain.Annotations;
+import io.culver.mailbox.domain.Confirmations;
 import io.culver.mailbox.domain.MailboxState;
 import io.culver.mailbox.domain.Request;
 import io.culver.mailbox.owner.AccountOwner;
@@ -13,6 +14,7 @@ import io.culver.model.sieve.ScriptName;
 import io.culver.model.sieve.UserScripts;
 import io.culver.node.frame.access.SupportConsent;
 import io.culver.node.frame.api.Repetition;
+import io.culver.node.frame.audit.IdentityTargets;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -46,6 +48,8 @@ public record LaterRights(Map<MailboxId, AccessControlList> acls, Annotations an
     public static boolean concern(AccountState own) {
         Map<AnnotationName, Octets> values = own.annotations().values();
         return own.aclEntries() > 0
+                || !Confirmations.of(own).all().isEmpty()
+                || !IdentityTargets.revocable(own).isEmpty()
                 || inUse(own.annotations()).values().stream().anyMatch(LaterRights::maySend)
                 || MARKS.stream().anyMatch(it -> values.containsKey(it.getKey()));
     }
@@ -104,7 +108,31 @@ public record LaterRights(Map<MailboxId, AccessControlList> acls, Annotations an
                                 owner));
             }
         }
+        all.addAll(identities(own, owner));
+        confirmations(own, owner).ifPresent(all::add);
         return all;
+    }
+
+    /** One annotation has all properties of an identity, so each removal reads it anew. */
+    private List<Repetition> identities(AccountState own, AccountOwner owner) {
+        List<Repetition> all = new ArrayList<>();
+        for (IdentityTargets.Target it : IdentityTargets.revokedSince(own, annotations)) {
+            Runnable remove = () -> owner.executeAll(List.of(it.removal(owner.currentOutline())));
+            all.add(Repetition.revoking("an identity loses " + it.text(), remove));
+        }
+        return all;
+    }
+
+    private Optional<Repetition> confirmations(AccountState own, AccountOwner owner) {
+        Confirmations stored = Confirmations.of(own);
+        Confirmations kept = stored.within(annotations);
+        return kept.equals(stored)
+                ? Optional.empty()
+                : Optional.of(
+                        repeating(
+                                "confirmations of paused forwards, replies or shares have ended",
+                                kept.request(),
+                                owner));
     }
 
     /** The deletion of a mailbox has ended its shares, too. */

@@ -68,7 +68,8 @@ final class DeletedCopy {
             restrictions = read("links and demands", () -> LaterRestrictions.of(id, registry));
             rights = state.filter(it -> it.mailboxCount() > 0).map(LaterRights::of);
             if (rights.isEmpty()) {
-                lines.add("not read: the shares and filters of the deleted account");
+                lines.add(
+                        "not read: the shares and filters of the deleted account; those of the pack work again");
             }
         }
     }
