@@ -195,7 +195,8 @@ public final class AccountService implements AutoCloseable {
         accounts.onCreation(recipients.leavers()::link);
         recipients.leavers().onChange(mail::followLeaving);
         accounts.onAccessChange(this::accessChanged);
-        accounts.beforeNewPassword(it -> credentials.intend(it.account(), CredentialChange.PASSWORD_CHANGED));
+        accounts.beforeNewPassword(
+                it -> credentials.intend(it.account(), CredentialChange.PASSWORD_CHANGED));
         accounts.names().guard(caches.addresses()::requireFree);
         accounts.names().onLoss((before, _) -> revoked.endCached(before.account()));
         authenticator.refuse(caches::isSuspended);

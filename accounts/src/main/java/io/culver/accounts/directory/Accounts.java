@@ -56,7 +56,6 @@ public final class Accounts {
             new CopyOnWriteArrayList<>();
     private volatile Consumer<DirectoryEntry> beforePassword = _ -> {};
 
-    
     private volatile Consumer<DirectoryEntry> creationListener = _ -> {};
 
     public Accounts(
@@ -104,8 +103,6 @@ public final class Accounts {
     public Groups groups() {
         return groups;
     }
-
-    
 
     public GroupTimes groupTimes() {
         return groupTimes;

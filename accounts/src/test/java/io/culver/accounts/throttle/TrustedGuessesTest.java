@@ -137,13 +137,16 @@ class TrustedGuessesTest {
 
     @Test
     void countAlsoWhileTheNodeIsTooBusyToHash() {
-        Supplier<Boolean> busy = () -> {
-            throw Cause.TOO_MANY_LOGINS.refusal();
-        };
+        Supplier<Boolean> busy =
+                () -> {
+                    throw Cause.TOO_MANY_LOGINS.refusal();
+                };
         for (int i = 0; i < 10; i++) {
             LoginAttempt attempt = trusted(WEBMAIL, "ada", "guess " + i);
             assertFalse(throttle.begin(attempt).isRejected());
-            assertThrows(MailException.class, () -> attempt.check(busy, it -> throttle.end(attempt, it)));
+            assertThrows(
+                    MailException.class,
+                    () -> attempt.check(busy, it -> throttle.end(attempt, it)));
         }
         assertTrue(guess(10).isRejected());
     }

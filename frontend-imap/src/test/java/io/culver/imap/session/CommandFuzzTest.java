@@ -2,16 +2,16 @@ package io.culver.imap.session;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.culver.imap.limits.Timeouts;
-import io.culver.imap.admission.AdmissionConfig;
-import io.culver.model.login.ThrottleLimits;
-import java.time.Duration;
 import io.culver.imap.WholeGrammar;
+import io.culver.imap.admission.AdmissionConfig;
 import io.culver.imap.host.CulverHost;
+import io.culver.imap.limits.Timeouts;
 import io.culver.imap.protocol.Grammar;
+import io.culver.model.login.ThrottleLimits;
 import io.culver.testkit.imap.ImapClient;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -33,14 +33,24 @@ class CommandFuzzTest {
     private static final int EXAMPLES = 2;
     private static final int RANDOM_LINES = 30;
 
-    private static final CulverHost HOST = new CulverHost(Optional.empty(), withoutDelays(), Timeouts.STANDARD);
+    private static final CulverHost HOST =
+            new CulverHost(Optional.empty(), withoutDelays(), Timeouts.STANDARD);
     private static final ExampleCommands KNOWN =
             ExampleCommands.in(Path.of("src/test/transcripts"));
 
     /** Most mutants of LOGIN are wrong passwords, and each is to reach the check. */
     private static AdmissionConfig withoutDelays() {
         AdmissionConfig standard = AdmissionConfig.STANDARD;
-        return new AdmissionConfig(standard.trustedNetworks(), standard.connectionsPerMinute(), standard.connectionsBeforeLogin(), standard.connectionsPerUser(), standard.connectionsPerUserAndAddress(), standard.commandsPerSecond(), standard.commandBurst(), standard.searchesPerUser(), standard.searchWait(),
+        return new AdmissionConfig(
+                standard.trustedNetworks(),
+                standard.connectionsPerMinute(),
+                standard.connectionsBeforeLogin(),
+                standard.connectionsPerUser(),
+                standard.connectionsPerUserAndAddress(),
+                standard.commandsPerSecond(),
+                standard.commandBurst(),
+                standard.searchesPerUser(),
+                standard.searchWait(),
                 new ThrottleLimits(Duration.ZERO, Duration.ZERO, 1_000_000, 1));
     }
 

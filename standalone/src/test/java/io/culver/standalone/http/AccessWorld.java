@@ -3,8 +3,6 @@ package io.culver.standalone.http;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.time.temporal.ChronoUnit;
-import java.time.Instant;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import com.unboundid.ldap.listener.InMemoryDirectoryServer;
 import com.unboundid.ldap.listener.InMemoryDirectoryServerConfig;
@@ -27,6 +25,8 @@ import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Deque;
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -102,13 +102,14 @@ final class AccessWorld implements AutoCloseable {
     }
 
     /** The library that checks ID tokens has only the machine's time. */
-private static ManualClock standingAtNow() {
-    var clock = new ManualClock();
-    clock.advance(Duration.between(clock.instant(), Instant.now().truncatedTo(ChronoUnit.SECONDS)));
-    return clock;
-}
+    private static ManualClock standingAtNow() {
+        var clock = new ManualClock();
+        clock.advance(
+                Duration.between(clock.instant(), Instant.now().truncatedTo(ChronoUnit.SECONDS)));
+        return clock;
+    }
 
-private static InMemoryDirectoryServer directory() throws LDAPException, LDIFException {
+    private static InMemoryDirectoryServer directory() throws LDAPException, LDIFException {
         var config = new InMemoryDirectoryServerConfig(BASE);
         config.setSchema(null);
         config.setListenerConfigs(

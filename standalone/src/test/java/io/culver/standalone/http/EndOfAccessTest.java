@@ -34,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(600)
 class EndOfAccessTest {
     /** From the logins to the endings. A minute later, links have not expired yet. */
- private static final Duration BEFORE = Duration.ofMinutes(3);
+    private static final Duration BEFORE = Duration.ofMinutes(3);
 
     /**
      * Of real time, for each step of the clock. Front ends look for due renewals every ten seconds.

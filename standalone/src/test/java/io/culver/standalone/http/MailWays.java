@@ -3,10 +3,10 @@ package io.culver.standalone.http;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import java.util.List;
-import java.io.IOException;
-import java.util.concurrent.Callable;
 import io.culver.testkit.imap.ImapClient;
+import java.io.IOException;
+import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.function.Function;
 
 /** What sends an account's mail elsewhere, and the rights that accounts have in each other. */
@@ -23,9 +23,14 @@ final class MailWays {
     private MailWays() {}
 
     /** The user stores one script for this way and the next two, and so does the colleague. */
-static Probe forward(Holder it) {
-for (JmapUser user : List.of(user(it.world, it.name), user(it.world, it.colleague))) {
- String script = user.create("SieveScript", "name: 'all', blobId: '%s'".formatted(user.upload(SCRIPT))); user.call("SieveScript/set", "onSuccessActivateScript: '%s'".formatted(script)); }
+    static Probe forward(Holder it) {
+        for (JmapUser user : List.of(user(it.world, it.name), user(it.world, it.colleague))) {
+            String script =
+                    user.create(
+                            "SieveScript",
+                            "name: 'all', blobId: '%s'".formatted(user.upload(SCRIPT)));
+            user.call("SieveScript/set", "onSuccessActivateScript: '%s'".formatted(script));
+        }
         return sending(it, _ -> "forward@outside.example");
     }
 
@@ -38,13 +43,22 @@ for (JmapUser user : List.of(user(it.world, it.name), user(it.world, it.colleagu
     }
 
     private static Probe sending(Holder it, Function<String, String> target) {
-        return Probe.ofMessage(() -> deliver(it.world, it.presentName, target), () -> deliver(it.world, it.colleague, target));
+        return Probe.ofMessage(
+                () -> deliver(it.world, it.presentName, target),
+                () -> deliver(it.world, it.colleague, target));
     }
 
-    /** @param target the address that must get something, given the sender */
-    private static Callable<Boolean> deliver(AccessWorld world, String user, Function<String, String> target) throws IOException {
+    /**
+     * @param target the address that must get something, given the sender
+     */
+    private static Callable<Boolean> deliver(
+            AccessWorld world, String user, Function<String, String> target) throws IOException {
         String sender = world.deliver(user);
-        return () -> world.relay.accepted().stream().anyMatch(mail -> mail.rcpt().contains(target.apply(sender)) && mail.text().contains(sender));
+        return () ->
+                world.relay.accepted().stream()
+                        .anyMatch(mail ->
+                                mail.rcpt().contains(target.apply(sender))
+                                        && mail.text().contains(sender));
     }
 
     /** It works while the user's own client gets it, and so adds it to their mail. */
@@ -68,7 +82,12 @@ for (JmapUser user : List.of(user(it.world, it.name), user(it.world, it.colleagu
                         .contains("bcc@outside.example"));
     }
 
-    private static JmapUser user(AccessWorld world, String name) { return new JmapUser(world.api, name, new JmapUser(world.api, name, "").session()
+    private static JmapUser user(AccessWorld world, String name) {
+        return new JmapUser(
+                world.api,
+                name,
+                new JmapUser(world.api, name, "")
+                        .session()
                         .path("primaryAccounts")
                         .iterator()
                         .next()
@@ -86,7 +105,16 @@ for (JmapUser user : List.of(user(it.world, it.name), user(it.world, it.colleagu
      */
     static Probe groupShare(Holder it) {
         withPlans(it.world, it.colleague).close();
- it.world.run("mailbox share", "account", it.colleague, "mailbox", "Plans", "with", "$" + it.group, "rights", "lr");
+        it.world.run(
+                "mailbox share",
+                "account",
+                it.colleague,
+                "mailbox",
+                "Plans",
+                "with",
+                "$" + it.group,
+                "rights",
+                "lr");
         return reading(it.world.imap(it.name, it.appPassword), it.colleague);
     }
 

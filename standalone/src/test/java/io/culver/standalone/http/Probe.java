@@ -54,7 +54,10 @@ interface Probe {
         Callable<Boolean> fire() throws Exception;
     }
 
-    /** No event says that a message was left out. It counts as such once two later ones of another account have arrived. */
+    /**
+     * No event says that a message was left out. It counts as such once two later ones of another
+     * account have arrived.
+     */
     static Probe ofMessage(Trigger own, Trigger other) {
         return (works, deadline) -> {
             Callable<Boolean> hasArrived = own.fire();
@@ -69,6 +72,9 @@ interface Probe {
     }
 
     static void await(Callable<Boolean> hasArrived) throws Exception {
-        assertTrue(settling(hasArrived).shows(true, System.nanoTime() + Duration.ofMinutes(1).toNanos()), "nothing has arrived");
+        assertTrue(
+                settling(hasArrived)
+                        .shows(true, System.nanoTime() + Duration.ofMinutes(1).toNanos()),
+                "nothing has arrived");
     }
 }

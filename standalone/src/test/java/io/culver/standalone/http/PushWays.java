@@ -1,13 +1,11 @@
 package io.culver.standalone.http;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
-import java.util.concurrent.Callable;
 import java.net.http.HttpRequest;
-import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.Callable;
 import tools.jackson.databind.JsonNode;
 
 /** Subscriptions of Web Push, by the credential that has made them. */
@@ -34,10 +32,13 @@ final class PushWays {
             throws Exception {
         String path = "/" + it.name + "/" + device;
         subscribe(it.world, authorization, path);
-        return Probe.ofMessage(() -> deliver(it.world, it.presentName, path), () -> deliver(it.world, it.colleague, "/" + it.colleague));
+        return Probe.ofMessage(
+                () -> deliver(it.world, it.presentName, path),
+                () -> deliver(it.world, it.colleague, "/" + it.colleague));
     }
 
-    private static Callable<Boolean> deliver(AccessWorld world, String user, String path) throws IOException {
+    private static Callable<Boolean> deliver(AccessWorld world, String user, String path)
+            throws IOException {
         int before = pushes(world, path).size();
         world.deliver(user);
         return () -> pushes(world, path).size() > before;

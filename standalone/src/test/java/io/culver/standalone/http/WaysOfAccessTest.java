@@ -47,8 +47,7 @@ class WaysOfAccessTest {
                         Stream.of(Credential.class.getFields())
                                 .filter(it -> it.getType() == String.class)
                                 .map(WaysOfAccessTest::valueOf),
-                        AccessSections.ALL.stream()
-                                .map(it -> it.form().replaceFirst("[ /].*", "")),
+                        AccessSections.ALL.stream().map(it -> it.form().replaceFirst("[ /].*", "")),
                         ConfigFile.defaults().keySet().stream()
                                 .filter(it -> it.endsWith(".port"))
                                 .map(it -> it.split("\\.", -1)[1]))

@@ -62,7 +62,8 @@ class AccountRightsTest {
                 Optional.empty(),
                 Optional.empty(),
                 false,
-                Optional.empty(), false);
+                Optional.empty(),
+                false);
     }
 
     private static List<String> reasons(Optional<FileOutcome> outcome) {
@@ -149,7 +150,9 @@ class AccountRightsTest {
                         "account,hash\nada@a.example,*\nada@a.example,{OTP}x\nbob@a.example,*\n");
         var before =
                 new SetPassword.Changed(
-                        1, Optional.of(new FileOutcome(4, 3, 1, List.of(), Optional.empty())), Optional.empty());
+                        1,
+                        Optional.of(new FileOutcome(4, 3, 1, List.of(), Optional.empty())),
+                        Optional.empty());
         var continuation =
                 new Continuation() {
                     @Override
@@ -224,7 +227,8 @@ class AccountRightsTest {
                         Optional.empty(),
                         Optional.empty(),
                         true,
-                        Optional.of(TestNode.PASSWORD), false);
+                        Optional.of(TestNode.PASSWORD),
+                        false);
 
         assertFails(MailError.INVALID, () -> user.run(SetPassword.of(ada, NEW)));
         assertFails(MailError.INVALID, () -> user.run(none));

@@ -250,7 +250,8 @@ class FilesOfAccountsTest {
                         Optional.empty(),
                         Optional.empty(),
                         false,
-                        Optional.empty(), false);
+                        Optional.empty(),
+                        false);
         assertEquals(2, node.run(passwords).changed());
         assertFails(
                 MailError.TOO_BIG, () -> node.run(AddAccounts.of(file, Optional.empty(), true)));
