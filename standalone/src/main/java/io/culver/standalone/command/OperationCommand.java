@@ -25,6 +25,7 @@ import io.culver.node.frame.file.DeleteFile;
 import io.culver.node.frame.grpc.OperationsClient;
 import io.culver.standalone.administration.AdministrationClient;
 import io.culver.standalone.config.ScriptFiles;
+import io.culver.standalone.server.KeyFiles;
 import io.culver.storage.codec.SealingKeys;
 import java.io.ByteArrayOutputStream;
 import java.io.Console;
@@ -32,7 +33,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.ArrayList;
@@ -57,8 +57,6 @@ import picocli.CommandLine.ParameterException;
 /** The command of an operation: its options and help are made from the operation's record. */
 final class OperationCommand implements Callable<Integer>, Output {
     private static final StoredFile UNSENT = new StoredFile("0".repeat(64));
-
-    private static final int KEY_FILE_OCTETS = 64 * 1024;
 
     private final OperationType type;
     private final CommandSpec spec;
@@ -327,16 +325,15 @@ final class OperationCommand implements Callable<Integer>, Output {
     /** The keys stay in this process, and are not copied to any file. */
     private static SafeCopy safeCopy(Path file) {
         try (InputStream in = StandardStreams.open(file)) {
-            String text = new String(in.readNBytes(KEY_FILE_OCTETS), StandardCharsets.ISO_8859_1);
-            return SafeCopy.of(SealingKeys.parse(text.lines().toList(), new SecureRandom()));
+            SealingKeys keys = KeyFiles.read(in);
+            if (keys.isEmpty()) {
+                throw new IllegalArgumentException("it has no key");
+            }
+            return SafeCopy.of(keys);
         } catch (IOException e) {
             throw new IllegalArgumentException(ErrorText.of(e), e);
         } catch (IllegalArgumentException e) {
-            throw new IllegalArgumentException(
-                    "--safe-copy: "
-                            + file
-                            + " does not have keys of 32 octets in base64, one in each line",
-                    e);
+            throw new IllegalArgumentException("--safe-copy: " + file + ": " + e.getMessage(), e);
         }
     }
 

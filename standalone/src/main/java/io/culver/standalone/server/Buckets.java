@@ -16,7 +16,6 @@ import io.culver.storage.codec.SealingKeys;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
@@ -159,7 +158,7 @@ public final class Buckets {
 
     private static Optional<String> read(String file) {
         try {
-            return Optional.of(Files.readString(Path.of(file)).strip()).filter(it -> !it.isEmpty());
+            return Optional.of(KeyFiles.secret(Path.of(file)).strip()).filter(it -> !it.isEmpty());
         } catch (IOException _) {
             return Optional.empty();
         }

@@ -8,7 +8,6 @@ import io.culver.standalone.config.ConfigurationException;
 import io.culver.storage.cassandra.CassandraAccess;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -53,7 +52,7 @@ final class CassandraAccessFiles {
 
     private static Secret password(Path file) {
         try {
-            return Secret.of(Files.readString(file).stripTrailing());
+            return Secret.of(KeyFiles.secret(file).stripTrailing());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -196,7 +196,7 @@ final class Identities {
             return Secret.of("");
         }
         try {
-            return Secret.of(Files.readString(Path.of(file)).strip());
+            return Secret.of(KeyFiles.secret(Path.of(file)).strip());
         } catch (IOException e) {
             throw new ConfigurationException(key + ": cannot read " + file, e);
         }

@@ -88,7 +88,9 @@ final class SpamFilters {
 
     private static String read(String file) throws IOException {
         try {
-            return Files.readString(Path.of(file), StandardCharsets.ISO_8859_1).strip();
+            return Files.readString(Path.of(file), StandardCharsets.ISO_8859_1)
+                    .replaceFirst("^\u00EF\u00BB\u00BF", "") // a byte order mark
+                    .strip();
         } catch (IOException e) {
             throw new IOException("culver.spam.password-file: cannot read " + file, e);
         }

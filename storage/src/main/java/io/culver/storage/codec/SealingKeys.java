@@ -3,15 +3,22 @@ package io.culver.storage.codec;
 import io.culver.model.Octets;
 import java.nio.ByteBuffer;
 import java.security.SecureRandom;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
+import java.util.regex.Pattern;
 
 /** The keys in a file of the operator, which encrypt credentials or the keys of accounts. */
 public final class SealingKeys {
     /** First octet of what is sealed. No other stored value begins with it. */
     private static final byte SEALED = (byte) 0xE0;
+
+    private static final Pattern KEY = Pattern.compile("[A-Za-z0-9+/]{43}=?");
+
+    /** A byte order mark can be in any line, as a rotation puts a new line before the old ones. */
+    private static final Pattern BESIDE_KEY = Pattern.compile("(?s)#.*|^[\\uFEFF\\h]+|\\h+(?=#|$)");
 
     private final List<SealingKey> keys;
     private final RandomGenerator random;
@@ -23,20 +30,25 @@ public final class SealingKeys {
     }
 
     /**
-     * Reads keys, each as 32 octets in base64 in a line of its own. The first one seals; all can
-     * open. Without keys, nothing is sealed.
+     * Reads keys, each as 32 octets in base64 in a line of its own. A comment begins with {@code
+     * #}. The first key seals; all can open. Without keys, nothing is sealed.
      *
      * @param random must be cryptographically secure
-     * @throws IllegalArgumentException if a line is not a key
+     * @throws IllegalArgumentException with the number of a line that is no key, never its text
      */
     public static SealingKeys parse(List<String> lines, RandomGenerator random) {
-        return new SealingKeys(
-                lines.stream()
-                        .map(String::strip)
-                        .filter(line -> !line.isEmpty())
-                        .map(line -> new SealingKey(Base64.getDecoder().decode(line)))
-                        .toList(),
-                random);
+        List<SealingKey> keys = new ArrayList<>();
+        for (int i = 0; i < lines.size(); i++) {
+            String key = BESIDE_KEY.matcher(lines.get(i)).replaceAll("").strip();
+            if (KEY.matcher(key).matches()) {
+                keys.add(new SealingKey(Base64.getDecoder().decode(key)));
+            } else if (!key.isEmpty()) {
+                throw new IllegalArgumentException(
+                        "line %s is neither a comment nor a key of 32 octets in base64, as 'openssl rand -base64 32' prints it"
+                                .formatted(i + 1));
+            }
+        }
+        return new SealingKeys(List.copyOf(keys), random);
     }
 
     /** No keys: values are stored as they are. */
