@@ -536,6 +536,25 @@ tests:
               summary: "Downloads and uploads fill the memory of c"
               runbook: docs/operating/repair.md#too-many-transfers
 
+  - name: a plain store is reported, unless encryption is enabled soon after the restarts
+    interval: 1m
+    input_series:
+      - {series: 'culver_encryption_due{job="culver", instance="a"}', values: '1x10 0x4 1x20'}
+      - {series: 'culver_encryption_due{job="culver", instance="b"}', values: '0x36'}
+      - {series: 'culver_cluster_symptom{job="culver", instance="a", kind="plain", part="store"}', values: '1x36'}
+    alert_rule_test:
+      - alertname: CulverStoreNotEncrypted
+        eval_time: 10m
+      - alertname: CulverPartSlow
+        eval_time: 32m
+      - alertname: CulverStoreNotEncrypted
+        eval_time: 32m
+        exp_alerts:
+          - exp_labels: {severity: critical, job: culver}
+            exp_annotations:
+              summary: "The store should be encrypted, but stores mail in plain: run 'culver encryption enable'"
+              runbook: docs/operating/repair.md#the-store-is-not-encrypted
+
   - name: a missing key is named at once
     interval: 1m
     input_series:

@@ -53,6 +53,14 @@ groups:
         annotations:
           summary: "A key for stored mail is missing: {{ $labels.key }}"
           runbook: docs/operating/encryption.md#if-a-key-is-missing
+      - alert: CulverStoreNotEncrypted
+        expr: >-
+          max by (job, namespace) (culver_encryption_due) > 0
+        for: 15m
+        labels: {severity: critical}
+        annotations:
+          summary: "The store should be encrypted, but stores mail in plain: run 'culver encryption enable'"
+          runbook: docs/operating/repair.md#the-store-is-not-encrypted
       - alert: CulverStoreAway
         expr: >-
           max by (job, namespace) (culver_store_responds) == 0
@@ -96,7 +104,7 @@ groups:
           runbook: docs/operating/repair.md#missing-processes
       - alert: CulverPartSlow
         expr: >-
-          max by (job, namespace, part, name) (culver_cluster_symptom{kind!~"clock|unconfined"}) > 0
+          max by (job, namespace, part, name) (culver_cluster_symptom{kind!~"clock|unconfined|plain"}) > 0
         for: 3m
         labels: {severity: warning}
         annotations:

@@ -399,16 +399,19 @@ culver:
     # docs/reference/capacity.md#accounts-in-memory.
     account-heap-percent: 25
     # A file with keys that encrypt the secrets in the store, such as app passwords and second factors. Each
-    # line is a key of 32 octets in base64, as `openssl rand -base64 32` prints it. The first key encrypts, and
-    # all keys decrypt. Use the same file on all mailbox nodes, and keep a copy. If empty, the secrets are not
-    # encrypted. See docs/operating/logins.md#encrypt-stored-credentials.
+    # line is a key of 32 octets in base64, as `openssl rand -base64 32` prints it; `#` begins a comment. The
+    # first key encrypts, and all keys decrypt. Use the same file on all mailbox nodes, and keep a copy. If
+    # empty, the secrets are not encrypted.
+    # See docs/operating/logins.md#encrypt-stored-credentials.
     credential-keys: ""
     # A file with the master keys for encryption at rest, in the format of `credential-keys`. It is read again
     # while the node runs. If a key in use is lost, so is the mail. See docs/operating/encryption.md.
     master-keys: ""
-    # Encrypts a store that has no accounts yet, with the first of the `master-keys`. Any other store needs
-    # `culver encryption enable`.
-    encrypt-new-store: false
+    # `auto` encrypts a store that has no accounts yet, if `master-keys` is set. Any other store then needs
+    # `culver encryption enable`, and `cluster check` says DEGRADED until that has run. `true` also refuses to
+    # start without master keys. `false` is for a store that is plain on purpose: nothing encrypts it by
+    # itself, or reports it. See docs/operating/repair.md#the-store-is-not-encrypted.
+    encrypt-new-store: auto
     # An `.mmdb` file that maps addresses to countries, such as `GeoLite2-Country.mmdb`. With it, Culver raises
     # an alert for a login from a new country. The file is read at the start. See
     # docs/operating/monitoring.md#misuse.

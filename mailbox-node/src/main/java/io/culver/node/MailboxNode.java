@@ -18,6 +18,7 @@ import io.culver.node.admin.cluster.Upgrade;
 import io.culver.node.admin.dialogue.DialogueTopic;
 import io.culver.node.admin.direct.DirectTopic;
 import io.culver.node.admin.domain.DomainTopic;
+import io.culver.node.admin.encryption.DueEncryption;
 import io.culver.node.admin.encryption.EncryptionTopic;
 import io.culver.node.admin.expiry.ExpiryTopic;
 import io.culver.node.admin.figures.FiguresTopic;
@@ -227,10 +228,9 @@ public final class MailboxNode implements AutoCloseable {
                         settings.site(),
                         new StandbyTopic.Neighbours(access, events, tasks, transfers, past));
         holds = newHoldTopic(site);
-        encryption =
-                new EncryptionTopic(
-                        core,
-                        new EncryptionTopic.Neighbours(site::hasPlainStandby, this::openMatters));
+        var due = new DueEncryption(core, settings.allowsPlainStore(), sites::servesNoUsers);
+        var around = new EncryptionTopic.Neighbours(site::hasPlainStandby, this::openMatters, due);
+        encryption = new EncryptionTopic(core, around);
         dispatcher.checkBy(sites::check);
         dispatcher.checkBy(backups::check);
         TOPICS.forEach(it -> it.addTo(this));
@@ -394,7 +394,7 @@ public final class MailboxNode implements AutoCloseable {
                 takeOver,
                 sites::servesNoUsers,
                 sites.upgrade(),
-                events.webhooks()::slowServers,
+                List.of(events.webhooks()::slowServers, encryption.neighbours().due()::findings),
                 () ->
                         Stream.concat(keys.missing().stream(), encryption.missing().stream())
                                 .toList());

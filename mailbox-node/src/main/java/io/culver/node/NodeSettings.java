@@ -25,6 +25,7 @@ import java.util.Optional;
  * @param trustedNetworks as for front ends: their wrong passwords count only for their user
  * @param pushContact at which push services reach the operator
  * @param fourEyes whether releasing, searching and exporting legal holds need a second officer
+ * @param allowsPlainStore whether the store is plain on purpose, also with master keys
  */
 public record NodeSettings(
         ExpiryPeriods standardExpiry,
@@ -40,7 +41,8 @@ public record NodeSettings(
         Optional<NoticeConfig> notices,
         RetentionRange retentions,
         Optional<String> pushContact,
-        boolean fourEyes) {
+        boolean fourEyes,
+        boolean allowsPlainStore) {
     /** Without expiry, a spam filter and a relay. */
     public static final NodeSettings STANDARD =
             new NodeSettings(
@@ -57,5 +59,6 @@ public record NodeSettings(
                     Optional.empty(),
                     RetentionRange.ANY,
                     Optional.empty(),
-                    true);
+                    true,
+                    false);
 }

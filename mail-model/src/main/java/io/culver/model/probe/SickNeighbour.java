@@ -16,6 +16,9 @@ public record SickNeighbour(Kind kind, String name) implements Comparable<SickNe
     public enum Kind {
         SLOW_BUCKET,
         MISSING_KEY,
+
+        /** The store should be encrypted, and is not. */
+        PLAIN_STORE,
         FAILING_LDAP,
         SLOW_LDAP,
         SLOW_RELAY,

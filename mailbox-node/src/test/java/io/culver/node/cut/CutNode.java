@@ -218,7 +218,8 @@ final class CutNode implements AutoCloseable {
                 usual.notices(),
                 usual.retentions(),
                 usual.pushContact(),
-                usual.fourEyes());
+                usual.fourEyes(),
+                usual.allowsPlainStore());
     }
 
     private ManagedChannel connect(String name) {

@@ -37,6 +37,11 @@ public record Store(
         Runnable onClose)
         implements AutoCloseable {
 
+    /** False if this process encrypts nothing. Reads nothing. */
+    public boolean hasMasterKeys() {
+        return encryption.filter(it -> !it.masterKeys().isEmpty()).isPresent();
+    }
+
     /** The same store, with messages read through other ports. */
     public Store withContents(MessageStore metas, BlobStore octets) {
         return new Store(

@@ -41,6 +41,7 @@ final class SickNeighbourCodec {
         return switch (kind) {
             case SLOW_BUCKET -> "bucket";
             case MISSING_KEY -> "key";
+            case PLAIN_STORE -> "plain";
             case FAILING_LDAP -> "ldap";
             case SLOW_LDAP -> SLOW + "ldap";
             case SLOW_RELAY -> SLOW + "relay";

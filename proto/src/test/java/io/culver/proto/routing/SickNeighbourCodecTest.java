@@ -14,6 +14,7 @@ class SickNeighbourCodecTest {
     @ParameterizedTest
     @CsvSource({
         "SLOW_BUCKET, old mail, bucket old mail",
+        "PLAIN_STORE, '', plain",
         "MISSING_KEY, master-keys 0a1b, key master-keys 0a1b",
         "FAILING_LDAP, '', ldap",
         "SLOW_LDAP, '', slow ldap",

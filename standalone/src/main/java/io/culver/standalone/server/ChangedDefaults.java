@@ -2,6 +2,7 @@ package io.culver.standalone.server;
 
 import io.culver.file.FileHandles;
 import io.culver.imap.limits.FrontendLimits;
+import io.culver.standalone.config.EncryptionSettings;
 import io.culver.standalone.config.Role;
 import io.culver.standalone.config.Settings;
 import java.util.ArrayList;
@@ -38,6 +39,7 @@ public final class ChangedDefaults {
             }
             if (isAll || role == Role.MAILBOX) {
                 notes.addAll(ofIdentities(settings));
+                notes.addAll(ofEncryption(settings.encryption()));
             }
             if ((isAll || role == Role.FRONTEND_HTTP) && settings.http().enabled()) {
                 notes.add(
@@ -67,6 +69,13 @@ public final class ChangedDefaults {
             }
         }
         return notes;
+    }
+
+    private static List<String> ofEncryption(EncryptionSettings own) {
+        return own.masterKeys().isEmpty() || own.allowsPlain()
+                ? List.of()
+                : List.of(
+                        "with master keys, a store without accounts is encrypted at the start, and any other plain one is DEGRADED; if 'encryption status' says 'off', run 'encryption enable', or set culver.mailbox.encrypt-new-store to 'false'");
     }
 
     private static List<String> ofIdentities(Settings settings) {

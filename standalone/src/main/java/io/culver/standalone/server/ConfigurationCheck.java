@@ -38,6 +38,7 @@ public final class ConfigurationCheck {
         try (Settings settings = Settings.of(values)) {
             settings.readAll();
             var _ = settings.handover();
+            var _ = settings.encryption().allowsPlain();
             checkData(Path.of(settings.server().data()));
             checkCertificates(settings);
             checkNeighbours(settings);

@@ -213,11 +213,7 @@ final class MailboxRole {
         Supplier<MailboxNode> node =
                 () -> {
                     StoreGuard.requireCurrent(store.marks().succession());
-                    EncryptionStart.run(
-                            store,
-                            settings.encryption().encryptNewStore(),
-                            process.clock().instant(),
-                            new SecureRandom());
+                    checkKeys(store, config, objects);
                     // Only a start that will serve may end the rollback to older releases.
                     store.marks().raiseTo(Release.OLDEST_NEIGHBOUR);
                     process.networks().learn(!store.marks().release().isBefore(Release.V0_8));
@@ -249,6 +245,22 @@ final class MailboxRole {
                 : node.get();
     }
 
+    private void checkKeys(
+            Store store, MailboxServiceConfig config, Optional<ObjectsConfig> objects) {
+        // "serve --check" has a store in memory, which knows no keys of the real one.
+        if (StoreKind.parse(settings.server().store()) != StoreKind.MEMORY) {
+            Registry registry = store.accounts().registry();
+            KeyRecord.requireUsable(
+                    registry, KeyFile.CREDENTIALS, config.accounts().credentialKeys());
+            objects.ifPresent(it -> KeyRecord.requireUsable(registry, KeyFile.OBJECTS, it.keys()));
+        }
+        EncryptionStart.run(
+                store,
+                settings.encryption().allowsPlain(),
+                process.clock().instant(),
+                new SecureRandom());
+    }
+
     private Optional<SubmissionRelay> submissionRelay() {
         return LmtpConfigs.relay(settings.lmtp(), process.networks())
                 .map(it -> new SmtpSubmission(it, process.slowCalls()));
@@ -274,7 +286,8 @@ final class MailboxRole {
                 new RetentionRange(
                         settings.http().shortestRetention(), settings.http().longestRetention()),
                 settings.jmap().checkedPushContact(settings.console().address()),
-                settings.holds().fourEyes());
+                settings.holds().fourEyes(),
+                settings.encryption().allowsPlain());
     }
 
     private MailboxServiceConfig config() {

@@ -64,12 +64,12 @@ public final class Stores {
     public static EncryptionConfig encryption(Settings settings, Clock clock) {
         EncryptionSettings own = settings.encryption();
         var keys = new MasterKeys(() -> KeyFiles.read(MasterKeys.SETTING, own.masterKeys()));
-        if (keys.isEmpty() && (own.encryptNewStore() || !own.masterKeys().isEmpty())) {
+        if (keys.isEmpty() && (own.requiresKeys() || !own.masterKeys().isEmpty())) {
             throw new ConfigurationException(
                     MasterKeys.SETTING
                             + (own.masterKeys().isEmpty()
                                     ? " must be set for culver.mailbox.encrypt-new-store"
-                                    : ": " + own.masterKeys() + " is empty"));
+                                    : ": " + own.masterKeys() + " is empty, or has only comments"));
         }
         if (own.delay().isNegative()) {
             throw new ConfigurationException(

@@ -363,7 +363,7 @@ class ConfigFileTest {
                     new MailboxSettings(
                             "a", 3, "t:3", seconds(12), seconds(2), 4, 5, 6, "f", "g", true),
                     settings.mailbox());
-            assertEquals(new EncryptionSettings("m", true, seconds(4)), settings.encryption());
+            assertEquals(new EncryptionSettings("m", "true", seconds(4)), settings.encryption());
             assertEquals(
                     new HandoverSettings(seconds(7), seconds(8), seconds(9)), settings.handover());
             assertEquals(new QuotaSettings("10G", "5000", "100"), settings.quota());

@@ -61,6 +61,11 @@ final class MasterKeyFile {
                 .toArray(String[]::new);
     }
 
+    /** The same with only the file, as most sites have it. */
+    String[] only() {
+        return new String[] {"mailbox.master-keys=" + file};
+    }
+
     String enable() {
         return "encryption enable --safe-copy=" + file;
     }

@@ -40,6 +40,15 @@ class ChangedDefaultsTest {
     }
 
     @Test
+    void namesMasterKeysUnlessTheStoreIsPlainOnPurpose() {
+        Map<String, Object> values =
+                new HashMap<>(Map.of("culver.mailbox.master-keys", "keys", DOCUMENTS, false));
+        assertNames("encryption enable", ChangedDefaults.of(values, false, PLENTY));
+        values.put("culver.mailbox.encrypt-new-store", false);
+        assertEquals(List.of(), ChangedDefaults.of(values, false, PLENTY));
+    }
+
+    @Test
     void namesCassandraUnlessItsNodesAreAsked() {
         Map<String, Object> values = Map.of("culver.store", "cassandra", DOCUMENTS, false);
         assertNames("--with-store", ChangedDefaults.of(values, false, PLENTY));

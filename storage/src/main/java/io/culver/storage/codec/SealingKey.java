@@ -48,6 +48,20 @@ public final class SealingKey {
         key = new SecretKeySpec(octets, "AES");
     }
 
+    /**
+     * Why the key with this fingerprint must not be taken into use, if so. A store that has it
+     * already is still served.
+     *
+     * @param setting names the file whose first key it is
+     */
+    public static Optional<String> refusalOf(String setting, String fingerprint) {
+        return fingerprint.equals(new SealingKey(new byte[OCTETS]).fingerprint())
+                ? Optional.of(
+                        "the first key of %s has only zero octets, and protects nothing: put a line of 'openssl rand -base64 32' first"
+                                .formatted(setting))
+                : Optional.empty();
+    }
+
     /** Names the key, and tells nothing about it. */
     public String fingerprint() {
         byte[] hash =

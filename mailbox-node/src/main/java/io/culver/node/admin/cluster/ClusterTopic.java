@@ -68,7 +68,7 @@ public record ClusterTopic(
             TakeOver takeOver,
             BooleanSupplier isStandby,
             Upgrade.OtherSite otherSite,
-            Supplier<List<SickNeighbour>> slowWebhooks,
+            List<Supplier<List<SickNeighbour>>> ofTopics,
             Supplier<List<String>> missingKeys) {
         return new ClusterTopic(
                 core.node().peers(),
@@ -92,8 +92,7 @@ public record ClusterTopic(
                         .compaction()
                         .map(it -> new UntunedTables(it, core.node().meters())),
                 new PurgingDelay(core.heartbeat(), core.node().clock(), core.config().retention()),
-                healthOf(
-                        core, process, objects.configured(), isStandby, slowWebhooks, missingKeys));
+                healthOf(core, process, objects.configured(), isStandby, ofTopics, missingKeys));
     }
 
     @Override
@@ -107,7 +106,7 @@ public record ClusterTopic(
             Surroundings process,
             Optional<ObjectCommands> objects,
             BooleanSupplier isStandby,
-            Supplier<List<SickNeighbour>> slowWebhooks,
+            List<Supplier<List<SickNeighbour>>> ofTopics,
             Supplier<List<String>> missingKeys) {
         Clock clock = core.node().clock();
         AccountDirectory directory = core.accounts().store().directory();
@@ -118,7 +117,7 @@ public record ClusterTopic(
                         core.mail().store().layout(),
                         () -> objects.map(ObjectCommands::slow).orElse(List.of()),
                         core.accounts()::hasLdapFailed,
-                        () -> slowServers(core, slowWebhooks.get()),
+                        () -> findings(core, ofTopics),
                         missingKeys);
         var check =
                 new HealthCheck(
@@ -132,8 +131,11 @@ public record ClusterTopic(
         return check;
     }
 
-    private static List<SickNeighbour> slowServers(
-            MailboxService core, List<SickNeighbour> webhooks) {
-        return Stream.concat(core.accounts().slowServers().stream(), webhooks.stream()).toList();
+    private static List<SickNeighbour> findings(
+            MailboxService core, List<Supplier<List<SickNeighbour>>> ofTopics) {
+        return Stream.concat(
+                        core.accounts().slowServers().stream(),
+                        ofTopics.stream().flatMap(it -> it.get().stream()))
+                .toList();
     }
 }

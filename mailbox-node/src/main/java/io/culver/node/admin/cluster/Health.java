@@ -65,6 +65,9 @@ public record Health(
         if (refusal().isPresent()) {
             return "the store takes no new mail";
         }
+        if (faults.isEmpty() && symptoms.stream().anyMatch(it -> it.kind() == Symptom.Kind.PLAIN)) {
+            return "mail is not encrypted";
+        }
         return faults.isEmpty() ? "a part is slow or wrong" : "a part is missing";
     }
 

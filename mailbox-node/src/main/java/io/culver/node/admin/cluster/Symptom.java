@@ -33,7 +33,8 @@ public record Symptom(
         FAILED_WRITE,
         UNCONFINED,
         UNPROTECTED,
-        REFUSED
+        REFUSED,
+        PLAIN
     }
 
     static Symptom of(Kind kind, String part, String name, Duration time, boolean passedOver) {
@@ -81,6 +82,8 @@ public record Symptom(
                             "outside culver.private-networks, without verified TLS; mail or passwords are exposed";
                     case REFUSED ->
                             "outside culver.private-networks, without verified TLS; its connections are refused";
+                    case PLAIN ->
+                            "should be encrypted, but stores mail in plain; run 'culver encryption enable'";
                     case CLOCK -> "its clock is " + time() + (millis > 0 ? " ahead" : " behind");
                 };
         return subject() + ": " + state + (passedOver ? "; passed over" : "");

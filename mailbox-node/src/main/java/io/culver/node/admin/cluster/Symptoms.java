@@ -29,7 +29,7 @@ import java.util.function.Supplier;
  * Finds the {@link Symptom}s in what this node knows from probes. Calls no other node.
  *
  * @param slowBuckets their names
- * @param slowServers the other outside servers that the node's topics find slow
+ * @param ofTopics what else the node's topics have found, such as slow outside servers
  * @param missingKeys each as a setting and a fingerprint
  */
 record Symptoms(
@@ -37,7 +37,7 @@ record Symptoms(
         Supplier<StoreLayout> layout,
         Supplier<List<String>> slowBuckets,
         BooleanSupplier hasLdapFailed,
-        Supplier<List<SickNeighbour>> slowServers,
+        Supplier<List<SickNeighbour>> ofTopics,
         Supplier<List<String>> missingKeys) {
     /** If each clock is this near to the middle one, any two differ by at most half a minute. */
     private static final Duration CLOCK_ERROR = Duration.ofSeconds(15);
@@ -114,7 +114,7 @@ record Symptoms(
 
     /** What this node has found sick itself, as probes pass it on. */
     List<SickNeighbour> sickNeighbours() {
-        Set<SickNeighbour> own = new TreeSet<>(slowServers.get());
+        Set<SickNeighbour> own = new TreeSet<>(ofTopics.get());
         if (hasLdapFailed.getAsBoolean()) {
             own.add(SickNeighbour.of(SickNeighbour.Kind.FAILING_LDAP));
         }
@@ -139,6 +139,7 @@ record Symptoms(
         return switch (sick.kind()) {
             case SLOW_BUCKET -> Symptom.of(Kind.SLOW, "bucket", name, Duration.ZERO, true);
             case MISSING_KEY -> Symptom.of(Kind.MISSING, "key", name, Duration.ZERO, false);
+            case PLAIN_STORE -> Symptom.of(Kind.PLAIN, "store", "", Duration.ZERO, false);
             case FAILING_LDAP -> Symptom.of(Kind.FAILING, "ldap", name, Duration.ZERO, false);
             case SLOW_LDAP -> Symptom.of(Kind.SLOW, "ldap", name, Duration.ZERO, false);
             case SLOW_RELAY -> Symptom.of(Kind.SLOW, "relay", name, Duration.ZERO, false);

@@ -115,7 +115,9 @@ public record EnableEncryption(
         EncryptionTopic topic = EncryptionTopic.ofOperator(on);
         KeyChain wanted = checked(topic);
         topic.layer().mark();
+        DueEncryption.mark(topic.rows().registry());
         KeyChain chain = topic.rows().begin(wanted);
+        topic.neighbours().due().check();
         topic.addInstallationKey(chain);
         var sums =
                 new AtomicReference<>(
@@ -124,6 +126,8 @@ public record EnableEncryption(
                 .accounts(
                         it -> addKey(topic, it, chain),
                         batch -> progress.accept(sums.updateAndGet(it -> it.plus(batch))));
+        DueEncryption.unmark(topic.rows().registry());
+        topic.neighbours().due().check();
         Enabled all = sums.get();
         return new Enabled(
                 true, all.key, all.accounts, all.added, all.usedFrom, all.failed, List.of());

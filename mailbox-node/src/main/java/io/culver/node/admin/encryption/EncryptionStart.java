@@ -9,6 +9,7 @@ import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.storage.UnusableStoreException;
 import io.culver.storage.codec.MasterKeys;
+import io.culver.storage.codec.SealingKey;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -26,21 +27,27 @@ public final class EncryptionStart {
     /**
      * Fails with {@link UnusableStoreException} if the node lacks a master key that mail needs.
      *
-     * @param encryptsNewStore whether a store without accounts is encrypted now
+     * @param allowsPlain whether a store without accounts stays plain although there are keys
      */
-    public static void run(
-            Store store, boolean encryptsNewStore, Instant now, RandomGenerator random) {
+    public static void run(Store store, boolean allowsPlain, Instant now, RandomGenerator random) {
         Encryption layer = store.encryption().orElseThrow();
         var rows = new KeyRows(store.accounts().registry(), layer.masterKeys(), random);
         List<String> present = layer.masterKeys().inFile();
         try {
-            if (encryptsNewStore && rows.find(Encryption.INSTALLATION).isEmpty()) {
+            if (!allowsPlain
+                    && !present.isEmpty()
+                    && rows.find(Encryption.INSTALLATION).isEmpty()) {
                 encryptIfNew(store, rows, KeyChain.of(present.getFirst(), now));
             }
             Optional<KeyChain> chain = rows.chain();
             if (chain.isPresent()) {
                 requireAll(chain.get().needed(), present, "the store");
                 layer.mark(); // a restore does not load the mark
+                if (allowsPlain) {
+                    log.atWarn()
+                            .log(
+                                    "The store is encrypted; remove culver.mailbox.encrypt-new-store, or the restore of a plain backup is not reported");
+                }
             }
         } catch (MailException failure) {
             // A damaged record is mended by a command, which needs a running node.
@@ -50,14 +57,16 @@ public final class EncryptionStart {
 
     private static void encryptIfNew(Store store, KeyRows rows, KeyChain first) {
         if (hasAccounts(store.accounts().directory())) {
-            log.atWarn()
-                    .log(
-                            "The store has accounts, and stays plain until 'culver encryption enable' is run");
-            return;
+            return; // DueEncryption reports it
+        }
+        Optional<String> refusal = SealingKey.refusalOf(MasterKeys.SETTING, first.active());
+        if (refusal.isPresent() && rows.chain().isEmpty()) {
+            throw new UnusableStoreException(refusal.get());
         }
         store.encryption().orElseThrow().mark();
         KeyChain chain = rows.begin(first);
         requireAll(chain.needed(), rows.masters().inFile(), "the store");
+        DueEncryption.unmark(rows.registry());
         var _ = rows.add(Encryption.INSTALLATION, chain, Instant.EPOCH, false);
         log.atInfo()
                 .addKeyValue("key", chain.active())

@@ -52,7 +52,10 @@ public final class EncryptionTopic implements Topic {
      *
      * @param openMatters the names of the matters of legal holds
      */
-    public record Neighbours(BooleanSupplier hasPlainStandby, Supplier<List<String>> openMatters) {}
+    public record Neighbours(
+            BooleanSupplier hasPlainStandby,
+            Supplier<List<String>> openMatters,
+            DueEncryption due) {}
 
     private final MailboxService core;
     private final Neighbours neighbours;
@@ -94,7 +97,7 @@ public final class EncryptionTopic implements Topic {
         return rows;
     }
 
-    Neighbours neighbours() {
+    public Neighbours neighbours() {
         return neighbours;
     }
 
@@ -103,7 +106,7 @@ public final class EncryptionTopic implements Topic {
     }
 
     KeyChecks checks() {
-        return new KeyChecks(rows.masters(), core.node().peers());
+        return new KeyChecks(rows, core.node().peers());
     }
 
     Walks walks() {
@@ -156,6 +159,7 @@ public final class EncryptionTopic implements Topic {
 
     /** Also names a key that only the file has lost, as the node would not start again. */
     void check() {
+        neighbours.due().check();
         Set<String> now =
                 new TreeSet<>(
                         core.mail()

@@ -4,6 +4,8 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.accounts.store.Registry;
 import io.culver.mailbox.store.CoreSections;
 import io.culver.model.Octets;
+import io.culver.storage.UnusableStoreException;
+import io.culver.storage.codec.SealingKey;
 import io.culver.storage.codec.SealingKeys;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -67,6 +69,16 @@ public record KeyRecord(Set<String> lines) {
                 isRecorded.set(true);
             }
         });
+    }
+
+    /** Fails with {@link UnusableStoreException} if a worthless key would be taken into use. */
+    public static void requireUsable(Registry registry, String setting, SealingKeys keys) {
+        for (String first : keys.fingerprints().stream().limit(1).toList()) {
+            Optional<String> refusal = SealingKey.refusalOf(setting, first);
+            if (refusal.isPresent() && !read(registry).lines.contains(line(setting, first))) {
+                throw new UnusableStoreException(refusal.get());
+            }
+        }
     }
 
     static String line(String setting, String fingerprint) {

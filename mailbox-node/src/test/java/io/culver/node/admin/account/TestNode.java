@@ -118,7 +118,8 @@ public final class TestNode implements AutoCloseable {
                         Optional.empty(),
                         RetentionRange.ANY,
                         usual.pushContact(),
-                        usual.fourEyes());
+                        usual.fourEyes(),
+                        usual.allowsPlainStore());
         node =
                 new MailboxNode(
                         mailbox,

@@ -65,6 +65,9 @@ public final class StandbyPass {
         Primary primary = node.primary();
         Primary.Changes changes = primary.changes(parts);
         node.requireFollowable(changes.state());
+        if (changes.state().isEncrypted()) {
+            node.here().noteEncryptedPrimary();
+        }
         listed.accept(changes.pending().size());
         if (parts.stream()
                 .anyMatch(it ->

@@ -12,6 +12,7 @@ import io.culver.mailbox.peer.StoredSecrets;
 import io.culver.mailbox.store.Store;
 import io.culver.mailbox.store.encryption.KeyRows;
 import io.culver.model.AccountId;
+import io.culver.node.admin.encryption.DueEncryption;
 import io.culver.node.feature.backup.Renewals;
 import io.culver.storage.StoreLayout;
 import io.culver.storage.catalogue.Catalogue;
@@ -32,6 +33,7 @@ public final class SiteStore {
     private final LaterChanges later = new LaterChanges(this);
     private final Store guarded;
     private final LoginsByAccountId names;
+    private volatile boolean hasNotedEncryptedPrimary;
 
     /** Reads the role. */
     public SiteStore(
@@ -119,11 +121,19 @@ public final class SiteStore {
 
     /** Reads nothing on a node without master keys. */
     public boolean isEncrypted() {
-        return plain.encryption().filter(it -> !it.masterKeys().isEmpty()).isPresent()
+        return plain.hasMasterKeys()
                 && plain.accounts()
                         .registry()
                         .find(KeyRows.CHAIN_SECTION, KeyRows.CHAIN)
                         .isPresent();
+    }
+
+    /** Records that the primary is encrypted, so that a plain promotion does not go unnoticed. */
+    public void noteEncryptedPrimary() {
+        if (!hasNotedEncryptedPrimary && !isEncrypted()) {
+            DueEncryption.mark(plain.accounts().registry());
+        }
+        hasNotedEncryptedPrimary = true;
     }
 
     /** Whether a standby has joined this site, and has not reported an encrypted store. */
