@@ -17,6 +17,9 @@ public final class CountedCalls {
     public <T> T of(Class<T> type, T port) {
         InvocationHandler handler =
                 (_, method, arguments) -> {
+                    if (method.getName().equals("ownedBy")) { // a view, which calls no store
+                        return of(type, type.cast(method.invoke(port, arguments)));
+                    }
                     counts.merge(type.getSimpleName() + "." + method.getName(), 1L, Long::sum);
                     try {
                         return method.invoke(port, arguments);

@@ -1,7 +1,9 @@
 package io.culver.accounts.store;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.culver.model.AccountId;
 import io.culver.model.Octets;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -16,6 +18,12 @@ import java.util.function.Consumer;
 public interface Registry {
     /** The largest value. */
     int VALUE_OCTETS = 256 * 1024;
+
+    /**
+     * What is read in place of a value whose key is missing, in a section whose writers name the
+     * {@linkplain #ownedBy owners}. So that row can be deleted, and the others can be listed.
+     */
+    Octets LOCKED = Octets.wrap("\0its key is missing".getBytes(StandardCharsets.US_ASCII));
 
     /**
      * A row with its key.
@@ -36,6 +44,14 @@ public interface Registry {
         public Row with(Octets other) {
             return new Row(section, name, other);
         }
+    }
+
+    /**
+     * The same rows. What is written through the result has this account's data, and is encrypted
+     * with its key if the section leaves that choice to its writers.
+     */
+    default Registry ownedBy(AccountId account) {
+        return this;
     }
 
     Optional<Row> find(String section, String name);

@@ -20,7 +20,7 @@ public final class CoreSections {
             new Section(
                     "store",
                     "a fact",
-                    "whether it is a copy, and sweeps; its heartbeat, last backup and restore; fingerprints of keys; complete indexes",
+                    "whether it is a copy, and sweeps; its heartbeat, last backup and restore; fingerprints; common keys; complete indexes",
                     Bound.readByName("12"),
                     Fate.ofInstallation(LOCAL, SKIPPED, Erasure.NAMES_NOBODY));
 

@@ -14,6 +14,8 @@ public interface Encryption {
 
     MasterKeys masterKeys();
 
+    PassingKeys passing();
+
     /** Makes earlier versions refuse the store. Can be repeated. */
     void mark();
 

@@ -28,10 +28,10 @@ public final class Section {
         /** The data key of the row's account, or that of the installation. */
         DATA_KEY,
         /**
-         * The active master key: for rows that last for days and can be about any account, so that
-         * they are shredded with that key.
+         * For rows that last for days: the data key of the account that their writer names, or else
+         * one that is shredded with the active master key.
          */
-        MASTER_KEY
+        OWNERS_KEY
     }
 
     private static final Pattern PART = Pattern.compile("[A-Z]+");

@@ -25,7 +25,8 @@ public record SlicedTable<T extends Record>(
         return tables.apply(earlier.at());
     }
 
-    private Table<T> sliceOf(String name) {
+    /** The section in which a new row with this name is. */
+    public Table<T> sliceOf(String name) {
         return slice(new DirectorySlice(Math.floorMod(name.hashCode(), DirectorySlice.COUNT)));
     }
 
@@ -43,6 +44,11 @@ public record SlicedTable<T extends Record>(
         return unsliced().findIfSound(name).or(() -> sliceOf(name).findIfSound(name));
     }
 
+    /** As {@link Table#inspect}. */
+    public Optional<Table.Scanned<T>> inspect(String name) {
+        return unsliced().inspect(name).or(() -> sliceOf(name).inspect(name));
+    }
+
     public void put(String name, T value) {
         boolean isSliced = unsliced().find(name).isEmpty();
         (isSliced ? sliceOf(name) : unsliced()).update(name, _ -> Optional.of(value));
@@ -53,9 +59,12 @@ public record SlicedTable<T extends Record>(
         unsliced().delete(name);
     }
 
+    public Stream<Table<T>> tablesOfAll() {
+        return Stream.concat(DirectorySlice.ALL.stream().map(this::slice), Stream.of(unsliced()));
+    }
+
     /** All rows, by a read of each section. */
     public Stream<Map.Entry<String, T>> stream() {
-        return Stream.concat(DirectorySlice.ALL.stream().map(this::slice), Stream.of(unsliced()))
-                .flatMap(Table::stream);
+        return tablesOfAll().flatMap(Table::stream);
     }
 }

@@ -1,5 +1,6 @@
 package io.culver.node.frame.api;
 
+import io.culver.model.AccountId;
 import io.culver.model.DomainName;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -58,6 +59,9 @@ public interface StoredFiles {
     /** Fails as {@link #describe}. */
     InputStream open(StoredFile file);
 
-    /** Succeeds if there is no such file. */
+    /** Puts a finished file under the key of the account whose data it has. */
+    void assign(StoredFile file, AccountId account);
+
+    /** Succeeds if there is no such file, and if its record cannot be read. */
     void delete(StoredFile file);
 }

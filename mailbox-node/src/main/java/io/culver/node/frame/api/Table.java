@@ -4,6 +4,7 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.accounts.store.DirectorySlice;
 import io.culver.accounts.store.Registry;
 import io.culver.mailbox.peer.StoredSecrets;
+import io.culver.model.AccountId;
 import io.culver.model.Cause;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -28,7 +30,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Records as JSON in a section of the {@link Registry}. Their fields are a stored format. Reading
- * or changing a damaged row fails with {@code CORRUPTION}.
+ * or changing a damaged row fails with {@code CORRUPTION}, and a {@linkplain Registry#LOCKED
+ * locked} one with {@code UNAVAILABLE}.
  */
 public final class Table<T extends Record> {
     private static final Logger log = LoggerFactory.getLogger(Table.class);
@@ -46,6 +49,14 @@ public final class Table<T extends Record> {
     private final Class<T> type;
     private final StoredSecrets secrets;
     private final Predicate<T> hasSecret;
+    private final Function<T, Optional<AccountId>> owner;
+
+    /**
+     * A row of any state.
+     *
+     * @param value absent if it is damaged, or if its key is missing
+     */
+    public record Scanned<T>(String name, Optional<T> value, boolean isDamaged) {}
 
     /**
      * @param type a public record whose fields have the types that results can have
@@ -61,11 +72,31 @@ public final class Table<T extends Record> {
             Class<T> type,
             StoredSecrets secrets,
             Predicate<T> hasSecret) {
+        this(registry, section.text(), type, secrets, hasSecret, _ -> Optional.empty());
+    }
+
+    private Table(
+            Registry registry,
+            String section,
+            Class<T> type,
+            StoredSecrets secrets,
+            Predicate<T> hasSecret,
+            Function<T, Optional<AccountId>> owner) {
         this.secrets = secrets;
         this.hasSecret = hasSecret;
         this.registry = registry;
-        this.section = section.text();
+        this.section = section;
         this.type = type;
+        this.owner = owner;
+    }
+
+    /** The same table, which writes each row as {@linkplain Registry#ownedBy its owner's}. */
+    public Table<T> withOwners(Function<T, Optional<AccountId>> owners) {
+        return new Table<>(registry, section, type, secrets, hasSecret, owners);
+    }
+
+    private Registry writerOf(T value) {
+        return owner.apply(value).map(registry::ownedBy).orElse(registry);
     }
 
     /** Divides the 4,096 sections of a form with {@code XYZ} among the slices. */
@@ -78,7 +109,9 @@ public final class Table<T extends Record> {
         return registry.find(section, name).map(this::read);
     }
 
-    /** As {@link Registry#list}. Leaves out damaged rows, so that the others can be used. */
+    /**
+     * As {@link Registry#list}. Leaves out damaged and locked rows, so that the others can be used.
+     */
     public List<Map.Entry<String, T>> list(String after, int limit) {
         List<Map.Entry<String, T>> sound = new ArrayList<>();
         String last = after;
@@ -112,7 +145,46 @@ public final class Table<T extends Record> {
                 .flatMap(List::stream);
     }
 
-    /** As {@link #find}, but a damaged row counts as none. */
+    /** All rows, also those that cannot be read. Reads {@code page} rows at a time. */
+    public Stream<Scanned<T>> scan(int page) {
+        return Stream.iterate(
+                        registry.list(section, "", page),
+                        rows -> !rows.isEmpty(),
+                        rows ->
+                                rows.size() < page
+                                        ? List.of()
+                                        : registry.list(section, rows.getLast().name(), page))
+                .flatMap(List::stream)
+                .map(this::scanned);
+    }
+
+    /** One row of {@link #scan}. */
+    public Optional<Scanned<T>> inspect(String name) {
+        return registry.find(section, name).map(this::scanned);
+    }
+
+    private Scanned<T> scanned(Registry.Row row) {
+        Optional<T> value = readIfSound(row);
+        return new Scanned<>(row.name(), value, value.isEmpty() && !isLocked(row));
+    }
+
+    private static boolean isLocked(Registry.Row row) {
+        return row.value().equals(Registry.LOCKED);
+    }
+
+    /** Stores a sound row again, and so with the key that is now the right one. */
+    public void rewrite(String name) {
+        for (int i = 0; i < ATTEMPTS; i++) {
+            Optional<Registry.Row> row = registry.find(section, name);
+            Optional<T> value = row.flatMap(this::readIfSound);
+            if (value.isEmpty() || writerOf(value.get()).replace(row.get(), row.get().value())) {
+                return;
+            }
+        }
+        throw overtaken();
+    }
+
+    /** As {@link #find}, but a damaged or locked row counts as none. */
     public Optional<T> findIfSound(String name) {
         return registry.find(section, name).flatMap(this::readIfSound);
     }
@@ -120,7 +192,7 @@ public final class Table<T extends Record> {
     /** Returns false, and changes nothing, if a row has this name. */
     @CanIgnoreReturnValue
     public boolean add(String name, T value) {
-        return registry.add(new Registry.Row(section, name, write(name, value)));
+        return writerOf(value).add(new Registry.Row(section, name, write(name, value)));
     }
 
     /** Adds or replaces a row. Writes nothing if the row has this value already. */
@@ -137,7 +209,7 @@ public final class Table<T extends Record> {
     @CanIgnoreReturnValue
     public boolean deleteIfDamaged(String name) {
         return registry.find(section, name)
-                .filter(it -> readIfSound(it).isEmpty())
+                .filter(it -> scanned(it).isDamaged())
                 .map(registry::delete)
                 .orElse(false);
     }
@@ -146,12 +218,12 @@ public final class Table<T extends Record> {
     @CanIgnoreReturnValue
     public boolean replaceIfDamaged(String name, Supplier<T> value) {
         return registry.find(section, name)
-                .filter(it -> readIfSound(it).isEmpty())
+                .filter(it -> scanned(it).isDamaged())
                 .map(it -> registry.replace(it, write(name, value.get())))
                 .orElse(false);
     }
 
-    /** Succeeds if there is no such row, and if it is damaged. */
+    /** Succeeds if there is no such row, and if it is damaged or locked. */
     public void delete(String name) {
         for (int i = 0; i < ATTEMPTS; i++) {
             if (registry.find(section, name).map(registry::delete).orElse(true)) {
@@ -192,10 +264,13 @@ public final class Table<T extends Record> {
         }
         return next.isEmpty()
                 ? registry.delete(row.get())
-                : registry.replace(row.get(), write(name, next.get()));
+                : writerOf(next.get()).replace(row.get(), write(name, next.get()));
     }
 
     private T read(Registry.Row row) {
+        if (isLocked(row)) {
+            throw Cause.MISSING_KEY.because("the key of a task or file");
+        }
         return readIfSound(row)
                 .orElseThrow(() ->
                         new MailException(
@@ -204,6 +279,9 @@ public final class Table<T extends Record> {
     }
 
     private Optional<T> readIfSound(Registry.Row row) {
+        if (isLocked(row)) {
+            return Optional.empty();
+        }
         String json = new String(secrets.open(row).toArray(), StandardCharsets.UTF_8);
         Optional<T> value =
                 Optional.of(json)

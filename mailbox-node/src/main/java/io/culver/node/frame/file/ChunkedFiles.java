@@ -11,32 +11,35 @@ import io.culver.model.DomainName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Octets;
+import io.culver.model.Release;
 import io.culver.model.time.Clocks;
 import io.culver.node.frame.api.Caller;
+import io.culver.node.frame.api.PassingSection;
 import io.culver.node.frame.api.Right;
 import io.culver.node.frame.api.SlicedTable;
 import io.culver.node.frame.api.StoredFile;
 import io.culver.node.frame.api.StoredFiles;
 import io.culver.node.frame.api.Table;
 import io.culver.proto.log.LogText;
+import io.culver.storage.StoreMarks;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.time.Clock;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collection;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 
 /** Files as encrypted chunks in the blob store, each with a row in the registry. */
 public final class ChunkedFiles implements StoredFiles {
@@ -48,6 +51,7 @@ public final class ChunkedFiles implements StoredFiles {
      * @param size absent while the file is written
      * @param domains as in {@link StoredFiles#create(Caller, String, Set)}
      * @param privateRight present if it was made by {@link StoredFiles#createPrivate}
+     * @param salt see {@link FileCipher}; absent if release 0.7 had to be able to read the file
      */
     public record Row(
             String owner,
@@ -56,7 +60,14 @@ public final class ChunkedFiles implements StoredFiles {
             Optional<Long> size,
             Instant expires,
             List<DomainName> domains,
-            Optional<Right> privateRight) {}
+            Optional<Right> privateRight,
+            Optional<String> salt) {
+        private Optional<AccountId> uploader() {
+            return Optional.of(owner)
+                    .filter(it -> it.startsWith(UPLOADER))
+                    .map(it -> new AccountId(UUID.fromString(it.substring(UPLOADER.length()))));
+        }
+    }
 
     /** The names of the files of a caller other than the operator, and maybe of deleted ones. */
     public record Owned(List<String> files) {}
@@ -67,17 +78,24 @@ public final class ChunkedFiles implements StoredFiles {
     private final Registry registry;
     private final SlicedTable<Row> rows;
     private final BlobStore blobs;
+    private final StoreMarks marks;
     private final Clock clock;
     private final RandomGenerator random;
 
-    ChunkedFiles(Registry registry, BlobStore blobs, Clock clock, RandomGenerator random) {
+    ChunkedFiles(
+            Registry registry,
+            BlobStore blobs,
+            StoreMarks marks,
+            Clock clock,
+            RandomGenerator random) {
         this.rows =
                 new SlicedTable<>(
                         FileSections.FILES,
                         FileSections.EARLIER_FILES,
-                        it -> new Table<>(registry, it, Row.class));
+                        it -> new Table<>(registry, it, Row.class).withOwners(Row::uploader));
         this.registry = registry;
         this.blobs = blobs;
+        this.marks = marks;
         this.clock = clock;
         this.random = random;
     }
@@ -101,7 +119,7 @@ public final class ChunkedFiles implements StoredFiles {
 
     private Writer create(
             Caller owner, String name, Set<DomainName> domains, Optional<Right> privateRight) {
-        Collection<Row> own = listed(owner.key()).values();
+        List<Row> own = listed(owner.key()).stream().flatMap(it -> it.value().stream()).toList();
         if (own.size() >= FileLimits.FILES) {
             throw new MailException(
                     MailError.LIMIT, "too many files are stored: use file delete or file clear");
@@ -118,9 +136,15 @@ public final class ChunkedFiles implements StoredFiles {
     }
 
     private FileCipher newCipher() {
+        return new FileCipher(
+                new StoredFile(newKey()),
+                marks.release().isBefore(Release.V0_8) ? Optional.empty() : Optional.of(newKey()));
+    }
+
+    private String newKey() {
         byte[] key = new byte[32];
         random.nextBytes(key);
-        return new FileCipher(new StoredFile(HexFormat.of().formatHex(key)));
+        return HexFormat.of().formatHex(key);
     }
 
     /** A file that {@link UploadedBlobs} lists. */
@@ -138,21 +162,27 @@ public final class ChunkedFiles implements StoredFiles {
      * A chunk of such a file; empty after the last one, and absent unless the user has the file.
      */
     Optional<byte[]> readUpload(AccountId user, StoredFile file, int chunk) {
-        var cipher = new FileCipher(file);
-        return rows.find(cipher.name())
+        String name = new FileCipher(file).name();
+        return rows.find(name)
                 .filter(it -> it.owner().equals(UPLOADER + user))
                 .map(it ->
                         chunk < 0 || chunk >= it.chunks()
                                 ? new byte[0]
-                                : cipher.open(
-                                        chunk,
-                                        blobs.getUnencrypted(FileCipher.blob(cipher.name()), chunk)
-                                                .toArray()));
+                                : read(new FileCipher(file, it.salt()), chunk));
+    }
+
+    private byte[] read(FileCipher cipher, int chunk) {
+        return cipher.open(
+                chunk, blobs.getUnencrypted(FileCipher.blob(cipher.name()), chunk).toArray());
     }
 
     @Override
     public void requireAccess(Caller caller, StoredFile file) {
-        if (rows.find(new FileCipher(file).name()).filter(it -> !isFor(caller, it)).isPresent()) {
+        requireAccess(caller, rows.find(new FileCipher(file).name()));
+    }
+
+    private static void requireAccess(Caller caller, Optional<Row> row) {
+        if (row.filter(it -> !isFor(caller, it)).isPresent()) {
             throw new MailException(
                     MailError.PERMISSION_DENIED, "the file belongs to somebody else");
         }
@@ -169,8 +199,13 @@ public final class ChunkedFiles implements StoredFiles {
 
     @Override
     public Entry describe(StoredFile file) {
+        Row row = requireFinished(file);
+        return new Entry(row.name(), row.size().orElseThrow());
+    }
+
+    private Row requireFinished(StoredFile file) {
         return rows.find(new FileCipher(file).name())
-                .flatMap(row -> row.size().map(size -> new Entry(row.name(), size)))
+                .filter(it -> it.size().isPresent())
                 .orElseThrow(() ->
                         new MailException(
                                 MailError.INVALID,
@@ -179,9 +214,9 @@ public final class ChunkedFiles implements StoredFiles {
 
     @Override
     public InputStream open(StoredFile file) {
-        var cipher = new FileCipher(file);
-        BlobId blob = FileCipher.blob(cipher.name());
-        long chunks = Math.ceilDiv(describe(file).size(), FileLimits.CHUNK_OCTETS);
+        Row row = requireFinished(file);
+        var cipher = new FileCipher(file, row.salt());
+        long chunks = Math.ceilDiv(row.size().orElseThrow(), FileLimits.CHUNK_OCTETS);
         return new InputStream() {
             private InputStream chunk = InputStream.nullInputStream();
             private int next;
@@ -198,9 +233,7 @@ public final class ChunkedFiles implements StoredFiles {
 
             private InputStream current() throws IOException {
                 if (chunk.available() == 0 && next < chunks) {
-                    chunk =
-                            new ByteArrayInputStream(
-                                    cipher.open(next, blobs.getUnencrypted(blob, next).toArray()));
+                    chunk = new ByteArrayInputStream(ChunkedFiles.this.read(cipher, next));
                     next++;
                 }
                 return chunk;
@@ -209,30 +242,64 @@ public final class ChunkedFiles implements StoredFiles {
     }
 
     @Override
+    public void assign(StoredFile file, AccountId account) {
+        String name = new FileCipher(file).name();
+        rows.sliceOf(name).withOwners(_ -> Optional.of(account)).rewrite(name);
+    }
+
+    /** Whoever has its key may delete a file whose owner cannot be read. */
+    void delete(Caller caller, StoredFile file) {
+        requireAccess(caller, rows.findIfSound(new FileCipher(file).name()));
+        delete(file);
+    }
+
+    @Override
     public void delete(StoredFile file) {
         delete(new FileCipher(file).name());
     }
 
     void delete(String name) {
-        Optional<Row> row = rows.find(name);
-        row.ifPresent(it -> blobs.delete(FileCipher.blob(name), it.chunks()));
+        Optional<Table.Scanned<Row>> found = rows.inspect(name);
+        Optional<Row> row = found.flatMap(Table.Scanned::value);
+        if (found.isPresent()) {
+            BlobId blob = FileCipher.blob(name);
+            blobs.delete(blob, row.map(Row::chunks).orElseGet(() -> boundOfChunks(blob)));
+        }
         rows.delete(name);
         row.ifPresent(it -> changeList(it.owner(), names -> names.remove(name)));
+    }
+
+    /** At most twice their number. Tries the highest first, as a deletion may have broken off. */
+    private int boundOfChunks(BlobId blob) {
+        int probe = Integer.highestOneBit((int) (FileLimits.OCTETS / FileLimits.CHUNK_OCTETS));
+        while (probe > 0 && !hasChunk(blob, probe)) {
+            probe /= 2;
+        }
+        return Math.max(1, 2 * probe);
+    }
+
+    private boolean hasChunk(BlobId blob, int chunk) {
+        try {
+            var _ = blobs.getUnencrypted(blob, chunk);
+            return true;
+        } catch (MailException failure) {
+            failure.rethrowUnless(MailError.NO_SUCH_MESSAGE, MailError.CORRUPTION);
+            return failure.error() == MailError.CORRUPTION;
+        }
     }
 
     private Table<Owned> listOf(String owner) {
         return new Table<>(registry, FileSections.OWNED.at(owner), Owned.class);
     }
 
-    /** The files in a caller's list, by the names of their rows. */
-    private Map<String, Row> listed(String owner) {
-        Map<String, Row> found = new HashMap<>();
+    /** The files in a caller's list. */
+    private List<Table.Scanned<Row>> listed(String owner) {
+        List<Table.Scanned<Row>> found = new ArrayList<>();
         listOf(owner).deleteIfDamaged(OWNED);
         for (String name : listOf(owner).find(OWNED).map(Owned::files).orElse(List.of())) {
-            rows.findIfSound(name)
+            rows.inspect(name)
                     .ifPresentOrElse(
-                            it -> found.put(name, it),
-                            () -> changeList(owner, names -> names.remove(name)));
+                            found::add, () -> changeList(owner, names -> names.remove(name)));
         }
         return found;
     }
@@ -254,18 +321,25 @@ public final class ChunkedFiles implements StoredFiles {
         }
     }
 
-    /** Returns the number of files that the caller had. */
+    /** Returns the number of files that the caller had. The operator also deletes damaged ones. */
     int deleteAll(Caller owner) {
-        Set<String> own = new HashSet<>(listed(owner.key()).keySet());
-        (owner.isOperator() ? rows.stream() : rows.unsliced().stream())
-                .filter(it -> it.getValue().owner().equals(owner.key()))
-                .forEach(it -> own.add(it.getKey()));
+        Set<String> own = new HashSet<>();
+        listed(owner.key()).forEach(it -> own.add(it.name()));
+        (owner.isOperator() ? rows.tablesOfAll() : Stream.of(rows.unsliced()))
+                .flatMap(it -> it.scan(FileLimits.PAGE))
+                .filter(it ->
+                        it.value()
+                                .map(row -> row.owner().equals(owner.key()))
+                                .orElse(it.isDamaged() && owner.isOperator()))
+                .forEach(it -> own.add(it.name()));
         own.forEach(this::delete);
+        changeList(owner.key(), names -> names.removeAll(own));
         return own.size();
     }
 
     /**
-     * Deletes the files of a slice that have expired. The last slice includes those of version 0.3.
+     * Deletes the files of a slice that have expired or are damaged. The last slice includes those
+     * of version 0.3.
      */
     void sweep(DirectorySlice slice) {
         sweep(rows.slice(slice));
@@ -279,9 +353,21 @@ public final class ChunkedFiles implements StoredFiles {
     }
 
     private void sweep(Table<Row> table) {
-        table.stream()
-                .filter(it -> hasExpired(it.getValue().expires()))
-                .forEach(it -> delete(it.getKey()));
+        table.scan(FileLimits.PAGE)
+                .filter(it ->
+                        it.value().map(row -> hasExpired(row.expires())).orElse(it.isDamaged()))
+                .forEach(it -> delete(it.name()));
+    }
+
+    /** For rotations. */
+    public Stream<PassingSection> sections() {
+        return DirectorySlice.ALL.stream()
+                .map(it ->
+                        new PassingSection(
+                                "file",
+                                FileSections.FILES.at(it.index()),
+                                rows.slice(it),
+                                this::delete));
     }
 
     private final class ChunkWriter extends Writer {
@@ -347,7 +433,8 @@ public final class ChunkedFiles implements StoredFiles {
                             octets,
                             clock.instant().plus(FileLimits.AGE),
                             domains,
-                            privateRight);
+                            privateRight,
+                            cipher.salt());
             rows.put(cipher.name(), row);
             if (chunks == 0) {
                 changeList(owner, names -> names.add(cipher.name()));

@@ -7,7 +7,6 @@ import io.culver.node.frame.api.Operation;
 import io.culver.node.frame.api.Output;
 import io.culver.node.frame.api.Right;
 import io.culver.node.frame.api.StoredFile;
-import io.culver.node.frame.api.StoredFiles;
 
 /** Succeeds if there is no such file. */
 @Description(
@@ -25,9 +24,7 @@ public record DeleteFile(@Argument(label = "KEY", text = "The file's key.") Stri
 
     @Override
     public Done run(Call<FileTopic> on) {
-        StoredFiles files = on.topic().files();
-        files.requireAccess(on.caller(), new StoredFile(file));
-        files.delete(new StoredFile(file));
+        on.topic().files().delete(on.caller(), new StoredFile(file));
         return new Done();
     }
 

@@ -19,6 +19,9 @@ public final class FileLimits {
     /** Chunks that are recorded before they are written, so that a crash leaves none unknown. */
     static final int RESERVED_CHUNKS = 64;
 
+    /** Rows that are read at once. */
+    static final int PAGE = 500;
+
     static final int NAME_LENGTH = 255;
 
     private FileLimits() {}

@@ -32,7 +32,7 @@ public final class FileSections {
                                     "below 1,000 up to 100,000 files a day"),
                             Fate.ofInstallation(LOCAL, SKIPPED, Erasure.byTopic("after two days"))
                                     .onRename("old name"))
-                    .encryptedWith(Section.Key.MASTER_KEY);
+                    .encryptedWith(Section.Key.OWNERS_KEY);
 
     static final Section OWNED =
             new Section(

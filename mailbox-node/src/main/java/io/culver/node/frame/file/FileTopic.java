@@ -22,6 +22,7 @@ public record FileTopic(ChunkedFiles files) implements Topic {
                 new ChunkedFiles(
                         core.accounts().store().registry(),
                         core.mail().store().blobs().uncached(),
+                        core.mail().store().marks(),
                         core.node().clock(),
                         core.node().random()));
     }

@@ -257,12 +257,24 @@ final class Run implements Continuation {
     }
 
     /** Stores the progress if it is new, and notices a request to cancel. */
-    void save() {
+    private void save() {
         Optional<TaskRow> row = rows.change(entry.number(), ifHeld(it -> it));
         if (row.isEmpty() || !row.get().isHeldBy(entry.claims())) {
             stop(Stop.LOST);
         } else if (row.get().cancelRequested()) {
             stop(Stop.CANCELLED);
+        }
+    }
+
+    /** As {@link #save}. A row that cannot be read must not hold up the other tasks. */
+    void saveOrStop() {
+        try {
+            save();
+        } catch (MailException failure) {
+            if (!failure.has(Cause.MISSING_KEY)) {
+                failure.rethrowUnless(MailError.CORRUPTION);
+            }
+            stop(Stop.LOST);
         }
     }
 

@@ -83,9 +83,15 @@ final class TaskEnds {
                         .addKeyValue("state", TextForms.format(after.get().state()))
                         .log("Task ended");
                 uploads(before).forEach(files::delete);
+                assign(after.get(), after.get().file().stream().toList());
             }
         }
         return after;
+    }
+
+    /** Puts files of a task under the key of its account. */
+    void assign(TaskRow row, List<StoredFile> its) {
+        row.work().owner().ifPresent(owner -> its.forEach(it -> files.assign(it, owner)));
     }
 
     static Optional<DirectoryEvent.Change> end(TaskRow row) {

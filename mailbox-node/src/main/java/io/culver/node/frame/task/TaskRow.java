@@ -10,6 +10,7 @@ import io.culver.node.frame.api.StoredFile;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 
 /**
  * A task as it is stored.
@@ -50,6 +51,13 @@ public record TaskRow(
         Work erased(RawJson other) {
             return new Work(
                     operation, other, caller, callerName, created, accountId, others, false);
+        }
+
+        /** The account whose key encrypts the task; absent unless it concerns exactly one. */
+        Optional<AccountId> owner() {
+            return accountId
+                    .filter(_ -> others.isEmpty())
+                    .map(it -> new AccountId(UUID.fromString(it)));
         }
 
         /** Whether it was started for this account. */

@@ -5,6 +5,7 @@ import io.culver.accounts.store.Registry;
 import io.culver.mailbox.peer.StoredSecrets;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
+import io.culver.node.frame.api.PassingSection;
 import io.culver.node.frame.api.Table;
 import java.util.List;
 import java.util.Locale;
@@ -12,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -101,13 +103,25 @@ final class TaskRows {
         return number / TaskLimits.SECTION;
     }
 
-    private Table<TaskRow> table(long section) {
+    Table<TaskRow> table(long section) {
         return new Table<>(
-                registry,
-                TaskSections.TASKS.at(section),
-                TaskRow.class,
-                secrets,
-                TaskRow::hasSecrets);
+                        registry,
+                        TaskSections.TASKS.at(section),
+                        TaskRow.class,
+                        secrets,
+                        TaskRow::hasSecrets)
+                .withOwners(it -> it.work().owner());
+    }
+
+    /** Also those that the queue has dropped: earlier releases left damaged rows in them. */
+    Stream<PassingSection> sections() {
+        return LongStream.rangeClosed(0, section(queue().last()))
+                .mapToObj(it ->
+                        new PassingSection(
+                                "task",
+                                TaskSections.TASKS.at(it),
+                                table(it),
+                                table(it)::deleteIfDamaged));
     }
 
     /** Sorts the newest first. */
@@ -117,6 +131,19 @@ final class TaskRows {
 
     Optional<TaskRow> find(long number) {
         return number < 1 ? Optional.empty() : table(section(number)).find(name(number));
+    }
+
+    /** As {@link #find}, but also absent if the row is damaged, or its key is missing. */
+    Optional<TaskRow> findIfSound(long number) {
+        return table(section(number)).findIfSound(name(number));
+    }
+
+    /** Whether the task's key is missing, so that it must wait. */
+    boolean isLocked(long number) {
+        return table(section(number))
+                .inspect(name(number))
+                .filter(it -> it.value().isEmpty() && !it.isDamaged())
+                .isPresent();
     }
 
     /** Returns the row that has this number afterwards. */

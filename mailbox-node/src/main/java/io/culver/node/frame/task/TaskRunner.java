@@ -127,7 +127,7 @@ final class TaskRunner implements AutoCloseable {
         if (!isClosed && !runs.isEmpty()) {
             runs.values().forEach(Run::checkClaim);
             heartbeats.renew(ofUsers());
-            runs.values().forEach(Run::save);
+            runs.values().forEach(Run::saveOrStop);
             runs.values().forEach(Run::checkRights);
         }
     }
@@ -239,9 +239,11 @@ final class TaskRunner implements AutoCloseable {
     private void claim(TaskQueue.Entry seen) {
         long number = seen.number();
         rows.deleteIfDamaged(number); // the task then fails, instead of holding up the queue
-        Optional<TaskRow> found = rows.find(number);
+        Optional<TaskRow> found = rows.findIfSound(number);
         if (found.isEmpty()) {
-            dropIfAbandoned(seen);
+            if (!rows.isLocked(number)) {
+                dropIfAbandoned(seen);
+            }
             return;
         }
         if (isOfOriginal(found.get())) {

@@ -32,7 +32,7 @@ public final class TaskSections {
                                             SKIPPED,
                                             Erasure.byTopic("after seven days at most"))
                                     .onRename("old name"))
-                    .encryptedWith(Section.Key.MASTER_KEY);
+                    .encryptedWith(Section.Key.OWNERS_KEY);
 
     static final Section USER_QUEUES =
             new Section(

@@ -3,12 +3,15 @@ package io.culver.node.frame.task;
 import io.culver.mailbox.round.Round;
 import io.culver.model.time.Clocks;
 import io.culver.model.time.SteadyClock;
+import io.culver.node.frame.api.Table;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Deletes tasks that ended long ago. The node that first finds it due does it. */
+/**
+ * Deletes tasks that ended long ago, and damaged ones. The node that first finds it due does it.
+ */
 final class TaskSweep {
 
     private TaskSweep() {}
@@ -35,15 +38,13 @@ final class TaskSweep {
         for (long section : queue.sections()) {
             var kept = new AtomicLong(queue.count(it -> TaskRows.section(it.number()) == section));
             var deleted = new AtomicLong();
-            rows.in(section, Long.MAX_VALUE)
-                    .forEach(row -> {
-                        boolean isCrowdedOut = row.number() <= queue.last() - TaskLimits.KEPT_TASKS;
-                        if (row.ended()
-                                .filter(it -> isCrowdedOut || steady.isOlder(it, TaskLimits.KEPT))
-                                .isPresent()) {
-                            rows.delete(row.number());
+            Table<TaskRow> table = rows.table(section);
+            table.scan(TaskLimits.PAGE)
+                    .forEach(it -> {
+                        if (it.value().map(row -> isOver(row, queue, steady)).orElse(false)) {
+                            table.delete(it.name());
                             deleted.incrementAndGet();
-                        } else {
+                        } else if (!it.isDamaged() || !table.deleteIfDamaged(it.name())) {
                             kept.incrementAndGet();
                         }
                     });
@@ -58,5 +59,12 @@ final class TaskSweep {
                         isFull || it.last() == queue.last() ? it.withoutSection(section) : it);
             }
         }
+    }
+
+    private static boolean isOver(TaskRow row, TaskQueue queue, SteadyClock steady) {
+        boolean isCrowdedOut = row.number() <= queue.last() - TaskLimits.KEPT_TASKS;
+        return row.ended()
+                .filter(it -> isCrowdedOut || steady.isOlder(it, TaskLimits.KEPT))
+                .isPresent();
     }
 }

@@ -13,6 +13,7 @@ import io.culver.node.frame.api.Caller;
 import io.culver.node.frame.api.Commands;
 import io.culver.node.frame.api.Operation;
 import io.culver.node.frame.api.OperationDispatcher;
+import io.culver.node.frame.api.PassingSection;
 import io.culver.node.frame.api.StoredFiles;
 import io.culver.node.frame.api.Topic;
 import java.nio.file.Path;
@@ -20,6 +21,7 @@ import java.time.Clock;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 
 /** Long work with a number. */
 public record TaskTopic(
@@ -59,7 +61,7 @@ public record TaskTopic(
                         access.events().directory());
         var rows = new TaskRows(store.registry(), core.secrets());
         var ends = new TaskEnds(rows, environment);
-        environment.events().askAboutTasks(it -> rows.find(it).flatMap(TaskEnds::end));
+        environment.events().askAboutTasks(it -> rows.findIfSound(it).flatMap(TaskEnds::end));
         var heartbeats = new Heartbeats(store.registry(), data, node.clock(), node.random());
         var runner = new TaskRunner(rows, ends, heartbeats, environment);
         var tasks = new Tasks(rows, ends, runner);
@@ -87,6 +89,11 @@ public record TaskTopic(
      */
     public long queue(Operation<?, ?> operation, Caller caller) {
         return tasks.start(operation, dispatcher.call(this, caller));
+    }
+
+    /** For rotations. */
+    public Stream<PassingSection> sections() {
+        return rows.sections();
     }
 
     /** Reads one row, and one of each node with tasks of users. */

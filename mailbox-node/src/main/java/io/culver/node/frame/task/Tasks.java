@@ -84,6 +84,7 @@ final class Tasks {
                 TaskArguments.files(operation).stream()
                         .filter(it -> !needed.contains(it))
                         .forEach(files::delete);
+                ends.assign(row, needed);
                 runner.wake();
                 return number;
             }
@@ -128,7 +129,7 @@ final class Tasks {
         open.addAll(rows.queueOf(Optional.of(account.toString())).open());
         for (TaskQueue.Entry it : open) {
             var _ =
-                    rows.find(it.number())
+                    rows.findIfSound(it.number())
                             .filter(row -> row.work().isFor(account))
                             .map(this::cancel);
         }

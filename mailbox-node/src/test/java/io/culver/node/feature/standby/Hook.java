@@ -18,6 +18,7 @@ import io.culver.mailbox.store.RetentionSettings;
 import io.culver.mailbox.store.SnapshotStore;
 import io.culver.mailbox.store.Store;
 import io.culver.mailbox.store.UidlPages;
+import io.culver.model.AccountId;
 import io.culver.storage.StoreMarks;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
@@ -60,8 +61,16 @@ public interface Hook {
                                             }
                                         })
                                 .orElse(null);
+        InvocationHandler withViews =
+                (proxy, method, arguments) ->
+                        port instanceof Registry rows && method.getName().equals("ownedBy")
+                                ? before(
+                                        Registry.class,
+                                        rows.ownedBy((AccountId) arguments[0]),
+                                        hook)
+                                : handler.invoke(proxy, method, arguments);
         return type.cast(
-                Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));
+                Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, withViews));
     }
 
     static Store before(Store it, Supplier<Hook> hook) {

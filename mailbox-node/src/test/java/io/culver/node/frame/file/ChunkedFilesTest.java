@@ -36,7 +36,8 @@ class ChunkedFilesTest {
     private final Registry registry = store.accounts().registry();
     private final ManualClock clock = new ManualClock();
     private final ChunkedFiles files =
-            new ChunkedFiles(registry, store.blobs(), clock, new SplittableRandom(1));
+            new ChunkedFiles(
+                    registry, store.blobs(), store.marks(), clock, new SplittableRandom(1));
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1, FileLimits.CHUNK_OCTETS, 65 * FileLimits.CHUNK_OCTETS + 1})
@@ -105,6 +106,7 @@ class ChunkedFilesTest {
                                 Optional.empty(),
                                 clock.instant(),
                                 List.of(),
+                                Optional.empty(),
                                 Optional.empty())));
         assertTrue(
                 new Table<>(registry, FileSections.OWNED.at(OWNER.key()), ChunkedFiles.Owned.class)

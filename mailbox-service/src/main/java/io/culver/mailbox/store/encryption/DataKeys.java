@@ -62,6 +62,11 @@ final class DataKeys implements Encryption {
     }
 
     @Override
+    public PassingRows passing() {
+        return new PassingRows(config, this, rows.registry());
+    }
+
+    @Override
     public void mark() {
         mark.run();
     }

@@ -5,14 +5,24 @@ import io.culver.mailbox.store.Encryption;
 import io.culver.mailbox.store.IndexManifest;
 import io.culver.mailbox.store.IndexManifests;
 import io.culver.model.AccountId;
+import io.culver.model.Octets;
+import io.culver.model.Release;
+import io.culver.storage.StoreMarks;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.random.RandomGenerator;
 
 /**
- * Manifests, encrypted with the key of the installation. One of these rows has the scripts for all
- * users.
+ * Manifests, each encrypted with its account's key. That of the installation encrypts the row with
+ * the scripts for all users, and all rows until the upgrade from 0.7 is finalized.
  */
-record EncryptedManifests(IndexManifests stored, StoreCipher cipher) implements IndexManifests {
+record EncryptedManifests(
+        IndexManifests stored,
+        StoreCipher cipher,
+        DataKeys keys,
+        StoreMarks marks,
+        RandomGenerator random)
+        implements IndexManifests {
     private static Place place(AccountId account) {
         return Place.of(
                 Place.Kind.MANIFEST,
@@ -22,8 +32,19 @@ record EncryptedManifests(IndexManifests stored, StoreCipher cipher) implements 
     }
 
     private IndexManifest decrypt(AccountId account, IndexManifest manifest) {
+        Octets octets = manifest.octets();
         return new IndexManifest(
-                manifest.version(), cipher.decrypt(place(account), manifest.octets()));
+                manifest.version(),
+                OwnedValue.parse(place(account), octets)
+                        .flatMap(it -> it.decrypt(keys))
+                        .orElseGet(() -> cipher.decrypt(place(account), octets)));
+    }
+
+    private Octets encrypt(AccountId account, Octets plain) {
+        return keys.forWriting(account)
+                .filter(_ -> !marks.release().isBefore(Release.V0_8))
+                .map(it -> OwnedValue.encrypt(it, place(account).ownedBy(account), plain, random))
+                .orElseGet(() -> cipher.encrypt(place(account), plain));
     }
 
     @Override
@@ -42,7 +63,7 @@ record EncryptedManifests(IndexManifests stored, StoreCipher cipher) implements 
         return stored.swap(
                 account,
                 expected,
-                new IndexManifest(next.version(), cipher.encrypt(place(account), next.octets())));
+                new IndexManifest(next.version(), encrypt(account, next.octets())));
     }
 
     @Override

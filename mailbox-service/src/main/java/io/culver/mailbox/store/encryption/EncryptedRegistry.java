@@ -4,27 +4,39 @@ import com.datastax.oss.driver.api.core.cql.Row;
 import io.culver.accounts.store.DirectorySlice;
 import io.culver.accounts.store.Registry;
 import io.culver.mailbox.store.Encryption;
+import io.culver.model.AccountId;
 import io.culver.model.Octets;
+import io.culver.storage.StoreMarks;
 import io.culver.storage.catalogue.Section;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** A registry that encrypts the values of those sections which declare a key. */
+/**
+ * A registry that encrypts the values of those sections which declare a key.
+ *
+ * @param owner as in {@link #ownedBy}
+ */
 record EncryptedRegistry(
-        Registry stored, EncryptionConfig config, StoreCipher cipher, PassingKeys passing)
+        Registry stored,
+        EncryptionConfig config,
+        StoreCipher cipher,
+        PassingRows passing,
+        StoreMarks marks,
+        Optional<AccountId> owner)
         implements Registry {
+    @Override
+    public Registry ownedBy(AccountId account) {
+        return new EncryptedRegistry(stored, config, cipher, passing, marks, Optional.of(account));
+    }
+
     private Optional<Section> encrypted(Row row) {
         return config.sections().stream().filter(it -> it.has(row.section())).findFirst();
     }
 
     private static Place place(Section section, Row row) {
-        byte[] address = (row.section() + "\0" + row.name()).getBytes(StandardCharsets.UTF_8);
-        return new Place(
-                Place.Kind.REGISTRY_ROW,
-                section.accountOf(row.section(), row.name()).orElse(Encryption.INSTALLATION),
-                Octets.wrap(address));
+        return Place.ofRow(
+                section.accountOf(row.section(), row.name()).orElse(Encryption.INSTALLATION), row);
     }
 
     private Row encrypt(Row row) {
@@ -33,26 +45,24 @@ record EncryptedRegistry(
         if (section.isEmpty()) {
             return row;
         }
-        Place place = place(section.get(), row);
         return row.with(
-                section.get().encryption() == Section.Key.MASTER_KEY
-                        ? passing.encrypt(place, row.value())
-                        : cipher.encrypt(place, row.value()));
+                section.get().encryption() == Section.Key.OWNERS_KEY
+                        ? passing.encrypt(row, owner, marks.release())
+                        : cipher.encrypt(place(section.get(), row), row.value()));
     }
 
     private Row decrypt(Row row) {
         Optional<Section> section =
-                StoreCipher.mayBeEncrypted(row.value().shared())
+                StoreCipher.mayBeEncrypted(row.value().shared()) || OwnedValue.mayBe(row.value())
                         ? encrypted(row)
                         : Optional.empty();
         if (section.isEmpty()) {
             return row;
         }
-        Place place = place(section.get(), row);
         return row.with(
-                section.get().encryption() == Section.Key.MASTER_KEY
-                        ? passing.decrypt(place, row.value())
-                        : cipher.decrypt(place, row.value()));
+                section.get().encryption() == Section.Key.OWNERS_KEY
+                        ? passing.decrypt(row)
+                        : cipher.decrypt(place(section.get(), row), row.value()));
     }
 
     /** Reads the row again, as its ciphertext differs each time. Absent if it has changed. */

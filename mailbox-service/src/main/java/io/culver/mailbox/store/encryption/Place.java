@@ -1,10 +1,12 @@
 package io.culver.mailbox.store.encryption;
 
+import io.culver.accounts.store.Registry;
 import io.culver.model.AccountId;
 import io.culver.model.BlobId;
 import io.culver.model.EmailId;
 import io.culver.model.Octets;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.UUID;
 
 /**
@@ -53,6 +55,15 @@ public record Place(Kind kind, AccountId owner, Octets address) {
                         .putLong(blob.value().getLeastSignificantBits())
                         .putInt(chunk);
         return new Place(Kind.CHUNK, account, Octets.wrap(address.array()));
+    }
+
+    static Place ofRow(AccountId owner, Registry.Row row) {
+        byte[] address = (row.section() + "\0" + row.name()).getBytes(StandardCharsets.UTF_8);
+        return new Place(Kind.REGISTRY_ROW, owner, Octets.wrap(address));
+    }
+
+    Place ownedBy(AccountId other) {
+        return new Place(kind, other, address);
     }
 
     static Place of(Kind kind, AccountId owner, long... address) {

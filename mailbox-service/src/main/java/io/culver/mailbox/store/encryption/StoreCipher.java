@@ -48,13 +48,19 @@ public final class StoreCipher {
         AccountStore accounts = stored.accounts();
         var registry =
                 new EncryptedRegistry(
-                        accounts.registry(), config, this, new PassingKeys(config, keys));
+                        accounts.registry(),
+                        config,
+                        this,
+                        keys.passing(),
+                        stored.marks(),
+                        Optional.empty());
         return new Store(
                 new EncryptedLog(stored.accountLog(), this, keys),
                 new EncryptedObjects(stored.snapshots(), this),
                 stored.messages(),
                 new EncryptedBlobs(stored.blobs(), this),
-                new EncryptedManifests(stored.indexManifests(), this),
+                new EncryptedManifests(
+                        stored.indexManifests(), this, keys, stored.marks(), config.random()),
                 new EncryptedParcelRows(stored.parcels(), this),
                 stored.retentions(),
                 stored.uidls(),

@@ -191,6 +191,11 @@ final class GuardedAccounts {
     /** Refuses sections without a declaration, as nothing would ship or erase them. */
     private record Rows(Registry all, WriteGuard guard, Catalogue catalogue) implements Registry {
         @Override
+        public Registry ownedBy(AccountId account) {
+            return new Rows(all.ownedBy(account), guard, catalogue);
+        }
+
+        @Override
         public Optional<Registry.Row> find(String section, String name) {
             return all.find(section, name);
         }
