@@ -19,7 +19,6 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -59,7 +58,7 @@ public final class Commands {
             try {
                 Path file = Files.createTempFile("credential-keys", "");
                 file.toFile().deleteOnExit();
-                return Files.writeString(file, Base64.getEncoder().encodeToString(new byte[32]));
+                return Files.writeString(file, "Z".repeat(42) + "A=");
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }

@@ -80,7 +80,7 @@ class CredentialCommandsTest {
 
     @Test
     void anAppPasswordThatWasSealedNeedsItsKey() throws IOException {
-        Path keys = Files.writeString(data.resolve("keys"), "A".repeat(43) + "=");
+        Path keys = Files.writeString(data.resolve("keys"), "Z".repeat(42) + "A=");
         server.close();
         server = Commands.serve(data, Map.of("culver.mailbox.credential-keys", keys.toString()));
         String password = run("app-password", "add", "ada", "phone").getFirst();
@@ -99,7 +99,7 @@ class CredentialCommandsTest {
 
     @Test
     void theKeyForGrantsIsSealedButLoginsDoNotDependOnIt() throws IOException {
-        Path keys = Files.writeString(data.resolve("keys"), "A".repeat(43) + "=");
+        Path keys = Files.writeString(data.resolve("keys"), "Z".repeat(42) + "A=");
         server.close();
         server = Commands.serve(data, Map.of("culver.mailbox.credential-keys", keys.toString()));
         assertTrue(logIn(Commands.PASSWORD).startsWith("OK "));

@@ -14,7 +14,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
-import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -42,9 +41,7 @@ abstract class HiddenWordsContract {
 
     @Test
     void onlyAPlainStoreShowsThem() throws Exception {
-        Path key =
-                Files.writeString(
-                        folder.resolve("key"), Base64.getEncoder().encodeToString(new byte[32]));
+        Path key = Files.writeString(folder.resolve("key"), "Z".repeat(42) + "A=");
         assertEquals(
                 Map.of(),
                 use(

@@ -97,7 +97,7 @@ class SecuredCassandraIT {
 
     @Test
     void theCheckRefusesAFileThatLacksAKeyOfTheStore() throws IOException, InterruptedException {
-        String key = "A".repeat(43) + "=";
+        String key = "Z".repeat(42) + "A=";
         Path file = Files.writeString(folder.resolve("keys"), key);
         Map<String, Object> values = cassandra.settings();
         values.putAll(
