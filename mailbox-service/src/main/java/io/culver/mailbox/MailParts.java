@@ -31,6 +31,7 @@ import io.culver.mailbox.sharing.Guests;
 import io.culver.mailbox.sharing.SharedListing;
 import io.culver.mailbox.standing.Pauses;
 import io.culver.mailbox.store.Store;
+import io.culver.mailbox.store.encryption.SearchKeys;
 import io.culver.mailbox.upkeep.AccountLives;
 import io.culver.mailbox.upkeep.MailSettings;
 import io.culver.mailbox.upkeep.MovedAway;
@@ -136,7 +137,8 @@ public record MailParts(
                         new QuotasGrpcService(owners),
                         new ChangesGrpcService(
                                 owners, guests, watches, indexCopies::endsAt, threads),
-                        new IndexesGrpcService(indexCopies, node.streaming()));
+                        new IndexesGrpcService(
+                                indexCopies, new SearchKeys(store), node.streaming()));
         return Stream.concat(others.stream(), messages(node, config, guests)).toList();
     }
 

@@ -6,6 +6,7 @@ import io.culver.proto.mailbox.v1.AdministrationGrpc;
 import io.culver.proto.mailbox.v1.AdmissionGrpc;
 import io.culver.proto.mailbox.v1.ChangesGrpc;
 import io.culver.proto.mailbox.v1.DirectoryGrpc;
+import io.culver.proto.mailbox.v1.IndexesGrpc;
 import io.culver.proto.mailbox.v1.MessagesGrpc;
 import io.culver.proto.mailbox.v1.SubmissionGrpc;
 import io.culver.proto.mailbox.v1.SweepingGrpc;
@@ -42,6 +43,7 @@ class MethodCallersTest {
         assertCallers(MessagesGrpc.getStoreMethod(), ProcessRole.FRONTEND_IMAP);
         assertCallers(ChangesGrpc.getAnnounceMethod(), ProcessRole.MAILBOX);
         assertCallers(SweepingGrpc.getSweepMethod(), ProcessRole.MAILBOX);
+        assertCallers(IndexesGrpc.getKeyMethod(), ProcessRole.SEARCH);
         assertCallers(AdministrationGrpc.getAddAccountMethod());
     }
 

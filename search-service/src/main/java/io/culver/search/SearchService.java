@@ -14,9 +14,12 @@ import io.culver.search.extract.DocumentReader;
 import io.culver.search.extract.WorkerPool;
 import io.culver.search.grpc.GrpcAccountFeed;
 import io.culver.search.grpc.GrpcCopyStore;
+import io.culver.search.grpc.GrpcKeySource;
 import io.culver.search.grpc.SearchGrpcService;
 import io.culver.search.grpc.UpkeepGrpcService;
+import io.culver.search.index.IndexKeys;
 import io.culver.search.index.IndexSource;
+import io.culver.search.index.KeySource;
 import io.culver.search.index.LuceneThreads;
 import io.culver.search.index.OpenIndexes;
 import io.culver.search.ingest.AccountFeed;
@@ -105,6 +108,7 @@ public final class SearchService implements AutoCloseable {
             SearchConfig config,
             AccountFeed feed,
             CopyStore copies,
+            KeySource keys,
             Clock clock,
             RandomGenerator random,
             MeterRegistry meters) {
@@ -114,7 +118,8 @@ public final class SearchService implements AutoCloseable {
         this.copyReader = new CopyReader(copies);
         boolean hasCopies = config.copies().areKept();
         IndexSource source = hasCopies ? copyReader : IndexSource.NONE;
-        this.indexes = new OpenIndexes(config.indexes(), source, clock);
+        this.indexes =
+                new OpenIndexes(config.indexes(), source, new IndexKeys(keys, random), clock);
         this.copyScheduler = new CopyScheduler(config.copies(), copies, indexes, clock);
         this.workers = new WorkerPool(config.workers(), timer);
         DocumentReader documents = config.attachments() ? workers : DocumentReader.NONE;
@@ -153,7 +158,8 @@ public final class SearchService implements AutoCloseable {
                 new UpkeepGrpcService(
                         new InspectIndex(indexes, queryThreads, copyReader),
                         new RebuildIndex(feed, indexes, follower, copyReader, copyScheduler),
-                        verifyIndex);
+                        verifyIndex,
+                        purges);
         startMaintenance(config, copies, clock);
         register();
     }
@@ -263,6 +269,7 @@ public final class SearchService implements AutoCloseable {
                 config,
                 new GrpcAccountFeed(mailbox),
                 new GrpcCopyStore(mailbox),
+                new GrpcKeySource(mailbox),
                 clock,
                 random,
                 meters);
@@ -273,10 +280,11 @@ public final class SearchService implements AutoCloseable {
             SearchConfig config,
             AccountFeed feed,
             CopyStore copies,
+            KeySource keys,
             Clock clock,
             RandomGenerator random,
             MeterRegistry meters) {
-        return new SearchService(config, feed, copies, clock, random, meters);
+        return new SearchService(config, feed, copies, keys, clock, random, meters);
     }
 
     /**
@@ -307,6 +315,7 @@ public final class SearchService implements AutoCloseable {
     }
 
     private void maintain() {
+        purges.encryptSoon();
         var _ = indexingThreads.submit(this::maintainIndexes);
     }
 

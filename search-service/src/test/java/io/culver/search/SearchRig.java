@@ -7,11 +7,14 @@ import io.culver.model.SearchCriteria;
 import io.culver.proto.CriteriaCodec;
 import io.culver.proto.IdCodec;
 import io.culver.proto.search.v1.AdvanceRequest;
+import io.culver.proto.search.v1.CountPlainRequest;
 import io.culver.proto.search.v1.PurgeRequest;
 import io.culver.proto.search.v1.QueryRequest;
 import io.culver.proto.search.v1.SearchGrpc;
+import io.culver.proto.search.v1.UpkeepGrpc;
 import io.culver.search.copy.CopySettings;
 import io.culver.search.copy.CopyStore;
+import io.culver.search.index.KeySource;
 import io.culver.search.ingest.AccountFeed;
 import io.grpc.Channel;
 import io.grpc.ManagedChannel;
@@ -41,14 +44,20 @@ final class SearchRig implements AutoCloseable {
     private final ManagedChannel channel;
 
     SearchRig(SearchConfig config, AccountFeed feed, CopyStore copies) throws IOException {
+        this(config, feed, copies, KeySource.NONE);
+    }
+
+    SearchRig(SearchConfig config, AccountFeed feed, CopyStore copies, KeySource keys)
+            throws IOException {
         service =
                 SearchService.start(
-                        config, feed, copies, Clock.systemUTC(), new SecureRandom(), meters);
+                        config, feed, copies, keys, Clock.systemUTC(), new SecureRandom(), meters);
         String name = UUID.randomUUID().toString();
         server =
                 InProcessServerBuilder.forName(name)
                         .executor(Executors.newVirtualThreadPerTaskExecutor())
                         .addService(service.definition())
+                        .addService(service.upkeep())
                         .build()
                         .start();
         channel = InProcessChannelBuilder.forName(name).build();
@@ -102,6 +111,12 @@ final class SearchRig implements AutoCloseable {
                                 .setAccountId(IdCodec.encode(account))
                                 .setIsDeleted(isDeleted)
                                 .build());
+    }
+
+    long countPlain() {
+        return UpkeepGrpc.newBlockingStub(channel)
+                .countPlain(CountPlainRequest.getDefaultInstance())
+                .getIndexes();
     }
 
     private SearchGrpc.SearchBlockingStub stub() {

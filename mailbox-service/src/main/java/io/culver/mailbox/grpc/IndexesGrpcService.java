@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.culver.mailbox.limits.MailboxLimit;
 import io.culver.mailbox.limits.MailboxLimits;
 import io.culver.mailbox.search.IndexCopies;
+import io.culver.mailbox.store.encryption.SearchKeys;
 import io.culver.model.AccountId;
 import io.culver.model.BlobId;
 import io.culver.model.DataSize;
@@ -19,6 +20,10 @@ import io.culver.proto.mailbox.v1.DropIndexRequest;
 import io.culver.proto.mailbox.v1.DropIndexResponse;
 import io.culver.proto.mailbox.v1.FindIndexRequest;
 import io.culver.proto.mailbox.v1.FindIndexResponse;
+import io.culver.proto.mailbox.v1.IndexEncryptionRequest;
+import io.culver.proto.mailbox.v1.IndexEncryptionResponse;
+import io.culver.proto.mailbox.v1.IndexKeyRequest;
+import io.culver.proto.mailbox.v1.IndexKeyResponse;
 import io.culver.proto.mailbox.v1.IndexesGrpc;
 import io.culver.proto.mailbox.v1.InstallIndexRequest;
 import io.culver.proto.mailbox.v1.InstallIndexResponse;
@@ -37,10 +42,12 @@ import java.util.UUID;
 /** The gRPC service {@code culver.mailbox.v1.Indexes}. */
 public final class IndexesGrpcService extends IndexesGrpc.IndexesImplBase {
     private final IndexCopies copies;
+    private final SearchKeys keys;
     private final Streaming streaming;
 
-    public IndexesGrpcService(IndexCopies copies, Streaming streaming) {
+    public IndexesGrpcService(IndexCopies copies, SearchKeys keys, Streaming streaming) {
         this.copies = copies;
+        this.keys = keys;
         this.streaming = streaming;
     }
 
@@ -122,6 +129,23 @@ public final class IndexesGrpcService extends IndexesGrpc.IndexesImplBase {
     public void drop(DropIndexRequest request, StreamObserver<DropIndexResponse> response) {
         copies.drop(IdCodec.accountId(request.getAccountId()), version(request.getVersion()));
         Unary.answer(response, DropIndexResponse.getDefaultInstance());
+    }
+
+    @Override
+    public void encryption(
+            IndexEncryptionRequest request, StreamObserver<IndexEncryptionResponse> response) {
+        var answer = IndexEncryptionResponse.newBuilder().setIsEncrypted(keys.isEncrypted());
+        Unary.answer(response, answer.build());
+    }
+
+    @Override
+    public void key(IndexKeyRequest request, StreamObserver<IndexKeyResponse> response) {
+        Optional<Long> used =
+                Optional.of(request.getUsedKeyId()).filter(_ -> request.hasUsedKeyId());
+        var answer = IndexKeyResponse.newBuilder();
+        keys.find(IdCodec.accountId(request.getAccountId()), used)
+                .ifPresent(it -> answer.setKey(OctetsCodec.encode(it.octets())).setKeyId(it.id()));
+        Unary.answer(response, answer.build());
     }
 
     private static IndexCopy decode(io.culver.proto.mailbox.v1.IndexCopy copy) {

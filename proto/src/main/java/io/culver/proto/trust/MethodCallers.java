@@ -50,9 +50,9 @@ public final class MethodCallers {
             culver.mailbox.v1.Changes     | any     | frontend-imap | Watch
             culver.mailbox.v1.Changes     | any     | search        | Contents Losses KeptContents LargeContents
             culver.mailbox.v1.Changes     | any     | mailbox       | Announce
-            culver.mailbox.v1.Indexes     | any     | search        | Find Plan Write Install Read Drop
+            culver.mailbox.v1.Indexes     | any     | search        | Find Plan Write Install Read Drop Encryption Key
             culver.search.v1.Search       | any     | mailbox       | Query QueryCopy Advance Identify Purge
-            culver.search.v1.Upkeep       | any     | mailbox       | Inspect Rebuild Verify
+            culver.search.v1.Upkeep       | any     | mailbox       | Inspect Rebuild Verify CountPlain
             culver.mailbox.v1.Messages    | primary | | Import
             culver.mailbox.v1.Operations  | primary | frontend-http | Run Upload Download
             culver.mailbox.v1.Administration | any     | | AddAccount FindAccount ShowLives BackUp

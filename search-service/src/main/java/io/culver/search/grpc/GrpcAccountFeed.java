@@ -227,7 +227,7 @@ public final class GrpcAccountFeed implements AccountFeed {
      * Limits the time and response size of a call, which waits while the mailbox service is
      * unavailable.
      */
-    private static <S extends AbstractStub<S>> S bounded(S stub) {
+    static <S extends AbstractStub<S>> S bounded(S stub) {
         return stub.withWaitForReady()
                 .withDeadlineAfter(SearchLimits.MAILBOX_CALL)
                 .withMaxInboundMessageSize((int) SearchLimits.MAILBOX_RESPONSE.octets());

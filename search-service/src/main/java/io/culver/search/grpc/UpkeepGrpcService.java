@@ -2,6 +2,8 @@ package io.culver.search.grpc;
 
 import io.culver.model.IndexCopy;
 import io.culver.proto.IdCodec;
+import io.culver.proto.search.v1.CountPlainRequest;
+import io.culver.proto.search.v1.CountPlainResponse;
 import io.culver.proto.search.v1.InspectRequest;
 import io.culver.proto.search.v1.InspectResponse;
 import io.culver.proto.search.v1.RebuildRequest;
@@ -12,11 +14,14 @@ import io.culver.proto.search.v1.VerifyResponse;
 import io.culver.proto.server.Unary;
 import io.culver.search.index.Cancellation;
 import io.culver.search.index.IndexFields;
+import io.culver.search.purge.Purges;
 import io.culver.search.upkeep.InspectIndex;
 import io.culver.search.upkeep.RebuildIndex;
 import io.culver.search.upkeep.VerifyIndex;
 import io.grpc.Context;
 import io.grpc.stub.StreamObserver;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 
 /**
  * {@code culver.search.v1.Upkeep}: inspects, rebuilds and verifies indexes. Each streamed response
@@ -26,11 +31,14 @@ public final class UpkeepGrpcService extends UpkeepGrpc.UpkeepImplBase {
     private final InspectIndex inspect;
     private final RebuildIndex rebuild;
     private final VerifyIndex verify;
+    private final Purges purges;
 
-    public UpkeepGrpcService(InspectIndex inspect, RebuildIndex rebuild, VerifyIndex verify) {
+    public UpkeepGrpcService(
+            InspectIndex inspect, RebuildIndex rebuild, VerifyIndex verify, Purges purges) {
         this.inspect = inspect;
         this.rebuild = rebuild;
         this.verify = verify;
+        this.purges = purges;
     }
 
     @Override
@@ -87,6 +95,17 @@ public final class UpkeepGrpcService extends UpkeepGrpc.UpkeepImplBase {
         verify.verify(
                 IdCodec.accountId(request.getAccountId()), new Responses(responses), caller());
         responses.onCompleted();
+    }
+
+    @Override
+    public void countPlain(CountPlainRequest request, StreamObserver<CountPlainResponse> response) {
+        try {
+            long count = purges.countPlain();
+            purges.encryptSoon();
+            Unary.answer(response, CountPlainResponse.newBuilder().setIndexes(count).build());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** Cancelled when the caller leaves. */

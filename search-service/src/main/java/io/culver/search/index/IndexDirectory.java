@@ -27,31 +27,41 @@ import org.apache.lucene.index.LeafReaderContext;
 import org.apache.lucene.index.SegmentInfos;
 import org.apache.lucene.store.Directory;
 import org.apache.lucene.store.FSDirectory;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * The directory of one account's index. Its content must not be used before {@link #verify}, which
- * deletes an index that is damaged, of another format or of another account. Such an index is
- * rebuilt from the log.
+ * deletes an index that is damaged, or of another format, account or key. Such an index is rebuilt
+ * from the log.
  */
 final class IndexDirectory implements Closeable {
     private static final Logger log = LoggerFactory.getLogger(IndexDirectory.class);
 
     private final AccountId account;
     private final Path path;
-    private final Directory files;
+    private final FSDirectory disk;
+    private final IndexKeys keys;
 
-    private IndexDirectory(AccountId account, Path path, Directory files) {
+    /** Null until the key has been requested, which deleting does not need. */
+    private @Nullable Directory files;
+
+    private volatile boolean writesPlain;
+
+    /** Whether the files have a key that the account no longer has. */
+    private boolean hasFormerKey;
+
+    private IndexDirectory(AccountId account, Path path, IndexKeys keys) throws IOException {
         this.account = account;
         this.path = path;
-        this.files = files;
+        this.disk = FSDirectory.open(path);
+        this.keys = keys;
     }
 
-    static IndexDirectory of(Path root, AccountId account) throws IOException {
+    static IndexDirectory of(Path root, AccountId account, IndexKeys keys) throws IOException {
         Path path = PrivateFiles.createDirectories(root.resolve(account.toString()));
-        var disk = new LazySyncDirectory(FSDirectory.open(path));
-        return new IndexDirectory(account, path, new FlushCachingDirectory(disk));
+        return new IndexDirectory(account, path, keys);
     }
 
     /** The accounts that have an index below {@code root}. Ignores directories with other names. */
@@ -83,8 +93,34 @@ final class IndexDirectory implements Closeable {
         }
     }
 
-    Directory files() {
+    /**
+     * The files as Lucene sees them.
+     *
+     * @throws io.culver.model.MailException UNAVAILABLE if their key is missing
+     */
+    Directory files() throws IOException {
+        if (files == null) {
+            Optional<Long> used = FileHeader.keyOfFiles(path);
+            Optional<IndexKey> key = keys.find(account, used, isEmpty());
+            hasFormerKey = used.isPresent() && !used.equals(key.map(IndexKey::id));
+            writesPlain = key.isEmpty();
+            Directory stored = key.isEmpty() ? disk : keys.above(disk, key.get());
+            files = new FlushCachingDirectory(new LazySyncDirectory(stored));
+        }
         return files;
+    }
+
+    boolean isEmpty() throws IOException {
+        return disk.listAll().length == 0;
+    }
+
+    boolean writesPlain() {
+        return writesPlain;
+    }
+
+    /** Encrypts the plain files of an index that is not open. */
+    void encrypt(IndexKey key) throws IOException {
+        keys.above(disk, key).encryptPlainFiles();
     }
 
     /**
@@ -95,17 +131,18 @@ final class IndexDirectory implements Closeable {
      */
     CommitStamp verify() throws IOException {
         CommitStamp empty = CommitStamp.empty(account);
+        Directory opened = files(); // first, as no failure to get the key is damage
         try {
-            if (files.listAll().length == 0) {
+            if (isEmpty()) {
                 return empty;
             }
-            Optional<CommitStamp> stamp = readStamp();
+            Optional<CommitStamp> stamp = hasFormerKey ? Optional.empty() : readStamp(opened);
             if (stamp.isPresent()) {
                 return stamp.get();
             }
             log.atWarn()
                     .addKeyValue("account", account)
-                    .log("Search index belongs to another account or format; it is rebuilt");
+                    .log("Search index belongs to another account, key or format; it is rebuilt");
         } catch (IndexNotFoundException _) {
             // Created and never committed.
         } catch (IOException | IllegalArgumentException | IllegalStateException e) {
@@ -118,12 +155,13 @@ final class IndexDirectory implements Closeable {
                     .log("Search index is damaged; it is rebuilt");
         }
         deleteFiles();
+        hasFormerKey = false;
         return empty;
     }
 
     /** Verifies the checksums of all files: about 10 ms for an average account. */
-    private Optional<CommitStamp> readStamp() throws IOException {
-        try (DirectoryReader reader = DirectoryReader.open(files)) {
+    private Optional<CommitStamp> readStamp(Directory opened) throws IOException {
+        try (DirectoryReader reader = DirectoryReader.open(opened)) {
             for (LeafReaderContext leaf : reader.leaves()) {
                 leaf.reader().checkIntegrity();
             }
@@ -136,8 +174,9 @@ final class IndexDirectory implements Closeable {
      */
     CommitStamp lastCommit() throws IOException {
         CommitStamp empty = CommitStamp.empty(account);
+        Directory opened = files();
         try {
-            Map<String, String> userData = SegmentInfos.readLatestCommit(files).getUserData();
+            Map<String, String> userData = SegmentInfos.readLatestCommit(opened).getUserData();
             return CommitStamp.read(userData, account).orElse(empty);
         } catch (IOException | IllegalArgumentException | IllegalStateException e) {
             if (!isDamage(e)) {
@@ -149,7 +188,7 @@ final class IndexDirectory implements Closeable {
 
     /** Whether the last commit has outdated messages, without verifying the files. */
     boolean isOutdated() throws IOException {
-        try (DirectoryReader reader = DirectoryReader.open(files)) {
+        try (DirectoryReader reader = DirectoryReader.open(files())) {
             return OutdatedMail.mayBeIn(
                     reader, CommitStamp.isWhole(reader.getIndexCommit().getUserData()));
         }
@@ -188,13 +227,13 @@ final class IndexDirectory implements Closeable {
     }
 
     private void deleteFiles() throws IOException {
-        for (String file : files.listAll()) {
-            files.deleteFile(file);
+        for (String file : disk.listAll()) {
+            disk.deleteFile(file);
         }
     }
 
     @Override
     public void close() throws IOException {
-        files.close();
+        disk.close();
     }
 }

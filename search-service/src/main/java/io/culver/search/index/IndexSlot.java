@@ -21,6 +21,7 @@ final class IndexSlot {
     private static final Logger log = LoggerFactory.getLogger(IndexSlot.class);
 
     private final AccountId account;
+    private final StoredIndexes stored;
     private int users;
     private Instant lastUsed = Instant.MIN;
     private boolean isRetired;
@@ -36,12 +37,16 @@ final class IndexSlot {
     private volatile @Nullable AccountIndex index;
 
     private final Lock opening = new ReentrantLock();
-    private @Nullable IndexDirectory directory;
+    private volatile @Nullable IndexDirectory directory;
 
     /** Null unless the index was downloaded when it was opened. */
     private IndexSource.@Nullable Fetched fetched;
 
-    IndexSlot(AccountId account) {
+    /** Null unless the plain files are to be encrypted when the index is closed. */
+    private volatile @Nullable IndexKey conversion;
+
+    IndexSlot(AccountId account, StoredIndexes stored) {
+        this.stored = stored;
         this.account = account;
     }
 
@@ -80,9 +85,9 @@ final class IndexSlot {
         return isUnused() && lastUsed.isBefore(since);
     }
 
-    /** Whether the index failed, was discarded or was never opened. */
+    /** Whether the index failed, was discarded, was never opened or waits for its encryption. */
     boolean isUnusable() {
-        return isDiscarded || index == null || hasFailed();
+        return isDiscarded || index == null || hasFailed() || conversion != null;
     }
 
     /** Whether its writer has closed itself, as it does when it cannot write. */
@@ -127,6 +132,15 @@ final class IndexSlot {
         isDiscarded = true;
     }
 
+    void encryptWith(IndexKey key) {
+        conversion = key;
+    }
+
+    boolean writesPlain() {
+        IndexDirectory here = directory;
+        return here != null && here.writesPlain();
+    }
+
     boolean isDiscarded() {
         return isDiscarded;
     }
@@ -144,7 +158,7 @@ final class IndexSlot {
             if (open != null) {
                 return open;
             }
-            IndexDirectory here = directory(settings);
+            IndexDirectory here = directory();
             CommitStamp stamp = here.verify();
             CommitStamp known = stamp.isEmpty() ? fetch(here, source, room, stamp) : stamp;
             return open(here, known, settings, merges);
@@ -186,7 +200,10 @@ final class IndexSlot {
             if (open != null) {
                 return Optional.of(open);
             }
-            IndexDirectory here = directory(settings);
+            IndexDirectory here = directory();
+            if (here.isEmpty()) {
+                return Optional.empty();
+            }
             CommitStamp stamp = here.verify();
             return stamp.isEmpty()
                     ? Optional.empty()
@@ -204,12 +221,12 @@ final class IndexSlot {
         return opened;
     }
 
-    private IndexDirectory directory(IndexSettings settings) throws IOException {
+    private IndexDirectory directory() throws IOException {
         IndexDirectory found = directory;
         if (found == null) {
-            found = IndexDirectory.of(settings.root(), account);
+            found = stored.directory(account);
             directory = found;
-            if (found.files().listAll().length > 0) {
+            if (!found.isEmpty()) {
                 lastSearch = Optional.of(found.lastUsed());
             }
         }
@@ -220,21 +237,22 @@ final class IndexSlot {
      * Closes the index, and deletes it if it was discarded. After a failure, uncommitted messages
      * are indexed again.
      */
-    void close(IndexSettings settings) {
+    void close() {
         opening.lock();
         try {
-            closeFiles(settings);
+            closeFiles();
         } finally {
             opening.unlock();
         }
     }
 
-    private void closeFiles(IndexSettings settings) {
+    private void closeFiles() {
         IndexSource.Fetched origin = fetched;
         if (origin != null && isDiscarded) {
             origin.discard();
         }
-        try (IndexDirectory closing = isDiscarded ? directory(settings) : directory) {
+        IndexKey key = conversion;
+        try (IndexDirectory closing = isDiscarded || key != null ? directory() : directory) {
             AccountIndex open = index;
             if (open != null && isDiscarded) {
                 open.rollback();
@@ -242,9 +260,12 @@ final class IndexSlot {
                 open.close();
             }
             // Looking for an index creates its directory, whose name is the account's id.
-            if (closing != null && (isDiscarded || closing.files().listAll().length == 0)) {
+            if (closing != null && (isDiscarded || closing.isEmpty())) {
                 closing.delete();
             } else if (closing != null) {
+                if (key != null) {
+                    encrypt(closing, key);
+                }
                 closing.noteUse(lastSearch.orElse(lastUsed));
             }
         } catch (IOException | RuntimeException e) {
@@ -252,6 +273,17 @@ final class IndexSlot {
                     .addKeyValue("account", account)
                     .setCause(e)
                     .log("Search index could not be closed cleanly; recent mail is indexed again");
+        }
+    }
+
+    private void encrypt(IndexDirectory closed, IndexKey key) {
+        try {
+            closed.encrypt(key);
+        } catch (IOException e) {
+            log.atWarn()
+                    .addKeyValue("account", account)
+                    .setCause(e)
+                    .log("Search index could not be encrypted; this is retried");
         }
     }
 }

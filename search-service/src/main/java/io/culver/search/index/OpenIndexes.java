@@ -12,11 +12,9 @@ import io.culver.model.ModSeq;
 import io.culver.model.time.Clocks;
 import io.culver.search.limits.SearchLimits;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +23,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -41,6 +40,7 @@ public final class OpenIndexes implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(OpenIndexes.class);
 
     private final IndexSettings settings;
+    private final StoredIndexes stored;
     private final IndexSource source;
     private final SharedMerges merges = new SharedMerges();
     private final IndexVolume volume;
@@ -61,17 +61,14 @@ public final class OpenIndexes implements AutoCloseable {
     private final FailedWrites failures = new FailedWrites();
     private boolean isClosed;
 
-    /** Opens the indexes of this disk only. */
+    /** Opens the indexes of this disk only, for a plain store. */
     public OpenIndexes(IndexSettings settings, Clock clock) {
-        this(settings, IndexSource.NONE, clock);
+        this(settings, IndexSource.NONE, IndexKeys.none(), clock);
     }
 
-    /**
-     * Opens the indexes of this disk.
-     *
-     * @param source provides those that the disk does not have
-     */
-    public OpenIndexes(IndexSettings settings, IndexSource source, Clock clock) {
+    /** Opens the indexes of this disk, and gets those that it lacks from the source. */
+    public OpenIndexes(IndexSettings settings, IndexSource source, IndexKeys keys, Clock clock) {
+        this.stored = new StoredIndexes(settings.root(), keys);
         this.settings = settings;
         this.source =
                 (account, into, room) -> {
@@ -84,6 +81,10 @@ public final class OpenIndexes implements AutoCloseable {
 
     public IndexSettings settings() {
         return settings;
+    }
+
+    public IndexKeys keys() {
+        return stored.keys();
     }
 
     public FailedWrites failures() {
@@ -166,14 +167,7 @@ public final class OpenIndexes implements AutoCloseable {
      * again. Does not open it. False if it cannot be read: its next use finds out why.
      */
     public boolean isOutdatedOnDisk(AccountId account, Instant since) {
-        if (!Files.isDirectory(settings.root().resolve(account.toString()))) {
-            return false;
-        }
-        try (IndexDirectory directory = IndexDirectory.of(settings.root(), account)) {
-            return !directory.lastUsed().isBefore(since) && directory.isOutdated();
-        } catch (IOException | RuntimeException _) {
-            return false;
-        }
+        return stored.isOutdated(account, since);
     }
 
     /** The last commit of an account's index, without opening it. Absent if this disk has none. */
@@ -181,7 +175,7 @@ public final class OpenIndexes implements AutoCloseable {
         if (!isHere(account)) {
             return Optional.empty();
         }
-        try (IndexDirectory directory = IndexDirectory.of(settings.root(), account)) {
+        try (IndexDirectory directory = stored.directory(account)) {
             return Optional.of(directory.lastCommit());
         }
     }
@@ -223,7 +217,7 @@ public final class OpenIndexes implements AutoCloseable {
     @CanIgnoreReturnValue
     public boolean evict(AccountId account) {
         retireAndClose(slot -> slot.account().equals(account) && slot.isUnused());
-        var slot = new IndexSlot(account);
+        var slot = newSlot(account);
         slot.retire(); // borrowers wait until it is deleted
         slot.discard();
         boolean isFree = locked(() -> slots.putIfAbsent(account, slot) == null);
@@ -245,31 +239,18 @@ public final class OpenIndexes implements AutoCloseable {
     public Map<AccountId, ModSeq> unused(Instant since) throws IOException {
         Set<AccountId> closed = accounts();
         closed.removeAll(locked(() -> Set.copyOf(slots.keySet())));
-        Map<AccountId, ModSeq> unused = new HashMap<>();
-        for (AccountId account : closed) {
-            try (IndexDirectory directory = IndexDirectory.of(settings.root(), account)) {
-                if (directory.lastUsed().isBefore(since)) {
-                    unused.put(account, directory.lastCommit().indexedSeq());
-                }
-            } catch (IOException e) {
-                log.atDebug()
-                        .addKeyValue("account", account)
-                        .setCause(e)
-                        .log("Unused search index could not be read");
-            }
-        }
-        return unused;
+        return stored.unused(closed, since);
     }
 
     /** Deletes an account's index unless it was used since a time or is open. */
     public void deleteUnused(AccountId account, Instant since) throws IOException {
-        var slot = new IndexSlot(account);
+        var slot = newSlot(account);
         slot.retire(); // borrowers wait for the decision
         boolean isOpen = locked(() -> slots.putIfAbsent(account, slot) != null);
         if (isOpen) {
             return;
         }
-        try (IndexDirectory directory = IndexDirectory.of(settings.root(), account)) {
+        try (IndexDirectory directory = stored.directory(account)) {
             if (directory.lastUsed().isBefore(since)) {
                 slot.discard();
                 log.atInfo().addKeyValue("account", account).log("Unused search index deleted");
@@ -281,12 +262,31 @@ public final class OpenIndexes implements AutoCloseable {
 
     /** Deletes an account's index as soon as it is not in use. */
     public void delete(AccountId account) {
+        closeSoon(account, IndexSlot::discard);
+    }
+
+    /** Whether an account's index has plain files, or is open and would write some. */
+    public boolean isPlain(AccountId account) throws IOException {
+        return locked(() -> slots.containsKey(account) && slots.get(account).writesPlain())
+                || stored.hasPlainFiles(account);
+    }
+
+    /** Encrypts an account's index as soon as it is not in use, if the account has a key. */
+    public void encrypt(AccountId account) throws IOException {
+        stored.key(account).ifPresent(key -> closeSoon(account, it -> it.encryptWith(key)));
+    }
+
+    private void closeSoon(AccountId account, Consumer<IndexSlot> reason) {
         List<IndexSlot> retired =
                 locked(() -> {
-                    slots.computeIfAbsent(account, IndexSlot::new).discard();
+                    reason.accept(slots.computeIfAbsent(account, this::newSlot));
                     return retireUnneeded();
                 });
         retired.forEach(this::close);
+    }
+
+    private IndexSlot newSlot(AccountId account) {
+        return new IndexSlot(account, stored);
     }
 
     /** Commits changed indexes and closes idle ones. To be called regularly. */
@@ -341,7 +341,7 @@ public final class OpenIndexes implements AutoCloseable {
         lock.lock();
         try {
             while (!isClosed) {
-                IndexSlot slot = slots.computeIfAbsent(account, IndexSlot::new);
+                IndexSlot slot = slots.computeIfAbsent(account, this::newSlot);
                 if (slot.enter()) {
                     return Optional.of(slot);
                 }
@@ -400,7 +400,7 @@ public final class OpenIndexes implements AutoCloseable {
             if (slot.hasFailed()) {
                 failures.note();
             }
-            slot.close(settings);
+            slot.close();
         } finally {
             lock.lock();
             try {

@@ -11,18 +11,21 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Purges the indexes of accounts that have lost mail, one at a time. Checks all indexes on the disk
  * after a start and then regularly, so it does not matter whether this node ran at the time of a
- * loss, or still serves the account. Thread-safe.
+ * loss, or still serves the account. Also encrypts the plain indexes of an encrypted store.
+ * Thread-safe.
  */
 public final class Purges implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(Purges.class);
@@ -34,6 +37,8 @@ public final class Purges implements AutoCloseable {
     private final ScheduledExecutorService thread =
             Executors.newSingleThreadScheduledExecutor(
                     Thread.ofPlatform().daemon().name("purge").factory());
+    private final PlainIndexes plain;
+    private final AtomicBoolean isEncrypting = new AtomicBoolean();
     private final Counter checks;
     private final Counter failures;
 
@@ -45,13 +50,58 @@ public final class Purges implements AutoCloseable {
     public Purges(IndexPurge local, Optional<CopyPurge> withCopy, MeterRegistry meters) {
         this.local = local;
         this.withCopy = withCopy;
+        plain = new PlainIndexes(local.indexes());
         checks = meters.counter("search_purge_checks_total");
         failures = meters.counter("search_purge_failures_total");
     }
 
     /** Begins the checks in the background. */
     public void start() {
+        encryptSoon();
         schedule(Duration.ZERO, this::checkAll);
+    }
+
+    /** The number of plain indexes on this disk. */
+    public long countPlain() throws IOException {
+        return plain.count();
+    }
+
+    /** Asks whether the store is encrypted, and then encrypts plain indexes, in the background. */
+    public void encryptSoon() {
+        if (isEncrypting.compareAndSet(false, true)) {
+            encrypt(plain::due);
+        }
+    }
+
+    /** In batches, as {@link #check}. The next call of {@link #encryptSoon} retries. */
+    private void encrypt(Callable<List<AccountId>> due) {
+        schedule(
+                Duration.ZERO,
+                () -> {
+                    List<AccountId> rest = List.of();
+                    try {
+                        List<AccountId> all = due.call();
+                        int count = Math.min(all.size(), SearchLimits.ACCOUNTS_PER_CALL);
+                        all.stream()
+                                .limit(count)
+                                .takeWhile(_ -> !stop.shouldExit())
+                                .forEach(plain::encrypt);
+                        rest = all.subList(count, all.size());
+                    } catch (Exception | InternalError e) { // such as of a truncated mapped file
+                        log.atDebug()
+                                .setCause(e)
+                                .log("Plain search indexes are checked again later");
+                    }
+                    continueWith(rest);
+                });
+    }
+
+    private void continueWith(List<AccountId> rest) {
+        if (rest.isEmpty()) {
+            isEncrypting.set(false);
+        } else {
+            encrypt(() -> rest);
+        }
     }
 
     /** Purges an account that is routed to this node in the background, unless too many wait. */
@@ -83,6 +133,7 @@ public final class Purges implements AutoCloseable {
         int count = Math.min(rest.size(), SearchLimits.ACCOUNTS_PER_CALL);
         if (count == 0) {
             checks.increment();
+            plain.forget();
             schedule(SearchLimits.PURGE_CHECK, this::checkAll);
         } else if (tryChecking(rest.subList(0, count), false)) {
             schedule(Duration.ZERO, () -> check(rest.subList(count, rest.size())));

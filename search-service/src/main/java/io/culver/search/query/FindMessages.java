@@ -87,8 +87,10 @@ public final class FindMessages {
                 criteria.stream().map(it -> new TextQuery(it, queries.of(it))).toList();
         // The second attempt finds an updated index, the third one a rebuilt index.
         for (int attempt = 0; attempt < 3; attempt++) {
+            // No query thread need find out that the index is behind, or wait for its key.
+            boolean needsKey = !indexes.keys().isStorePlain() && !indexes.isOpen(account);
             Optional<Found> found =
-                    indexes.isBehind(account, minSeq) // then no query thread need find it out
+                    indexes.isBehind(account, minSeq) || (needsKey && attempt == 0)
                             ? Optional.empty()
                             : searchRenewed(account, all, minSeq, caller);
             if (found.isPresent()) {

@@ -7,6 +7,7 @@ import io.culver.search.extract.DocumentReader;
 import io.culver.search.index.Cancellation;
 import io.culver.search.index.IndexComparison;
 import io.culver.search.index.IndexSettings;
+import io.culver.search.index.IndexSource;
 import io.culver.search.index.LuceneThreads;
 import io.culver.search.index.OpenIndexes;
 import io.culver.search.ingest.AccountFeed;
@@ -97,7 +98,8 @@ public final class VerifyIndex implements AutoCloseable {
     private void compare(AccountId account, Listener out, Cancellation caller) {
         try {
             var settings = IndexSettings.of(PrivateFiles.createDirectories(scratch));
-            try (var freshIndexes = new OpenIndexes(settings, clock);
+            try (var freshIndexes =
+                            new OpenIndexes(settings, IndexSource.NONE, indexes.keys(), clock);
                     var freshFollower =
                             new LogFollower(
                                     feed, freshIndexes, lucene, documents, metrics, (_, _) -> {})) {

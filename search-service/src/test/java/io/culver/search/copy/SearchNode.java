@@ -6,6 +6,7 @@ import io.culver.model.ModSeq;
 import io.culver.model.SearchCriteria;
 import io.culver.search.extract.DocumentReader;
 import io.culver.search.index.Cancellation;
+import io.culver.search.index.IndexKeys;
 import io.culver.search.index.IndexSettings;
 import io.culver.search.index.LuceneThreads;
 import io.culver.search.index.OpenIndexes;
@@ -40,7 +41,9 @@ final class SearchNode implements AutoCloseable {
 
     SearchNode(Path directory, MemoryFeed feed, CopyStore copies, CopySettings settings) {
         reader = new CopyReader(copies);
-        indexes = new OpenIndexes(IndexSettings.of(directory), reader, Clock.systemUTC());
+        indexes =
+                new OpenIndexes(
+                        IndexSettings.of(directory), reader, IndexKeys.none(), Clock.systemUTC());
         scheduler = new CopyScheduler(settings, copies, indexes, Clock.systemUTC());
         var metrics = new AttachmentMetrics(new SimpleMeterRegistry());
         follower =

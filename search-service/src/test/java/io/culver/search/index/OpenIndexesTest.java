@@ -219,7 +219,8 @@ class OpenIndexesTest {
                     return Optional.of(() -> awaitAfter(isClosing, mayClose));
                 };
         try (var threads = Executors.newVirtualThreadPerTaskExecutor();
-                var indexes = new OpenIndexes(settings, source, Clock.systemUTC())) {
+                var indexes =
+                        new OpenIndexes(settings, source, IndexKeys.none(), Clock.systemUTC())) {
             var _ = threads.submit(() -> discard(indexes));
             isClosing.await();
             try {

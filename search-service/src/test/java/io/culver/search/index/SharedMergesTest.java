@@ -41,7 +41,7 @@ class SharedMergesTest {
     void addingMergesAndSearchingDoesNot() throws IOException {
         var other = new BlockedMerge();
         merges.scheduler().merge(other, MergeTrigger.EXPLICIT);
-        try (var directory = IndexDirectory.of(root, ANNE);
+        try (var directory = IndexDirectory.of(root, ANNE, IndexKeys.none());
                 var index = open(directory)) {
             for (int i = 1; i <= MESSAGES; i++) {
                 index.add(List.of(mail(i)));
@@ -63,7 +63,7 @@ class SharedMergesTest {
         merges.scheduler().merge(other, MergeTrigger.EXPLICIT);
         try {
             for (int i = 1; i <= MESSAGES; i++) {
-                try (var directory = IndexDirectory.of(root, ANNE);
+                try (var directory = IndexDirectory.of(root, ANNE, IndexKeys.none());
                         var index = open(directory)) {
                     index.add(List.of(mail(i)));
                     index.setIndexedSeq(new ModSeq(i));
@@ -78,7 +78,7 @@ class SharedMergesTest {
 
     @Test
     void closingCommitsMerges() throws IOException {
-        try (var directory = IndexDirectory.of(root, ANNE);
+        try (var directory = IndexDirectory.of(root, ANNE, IndexKeys.none());
                 var index = open(directory)) {
             for (int i = 1; i <= FEW; i++) {
                 index.add(List.of(mail(i)));

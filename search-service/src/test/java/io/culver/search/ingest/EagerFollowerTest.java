@@ -8,6 +8,7 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.culver.model.AccountId;
 import io.culver.search.extract.DocumentReader;
+import io.culver.search.index.IndexKeys;
 import io.culver.search.index.IndexSettings;
 import io.culver.search.index.LuceneThreads;
 import io.culver.search.index.OpenIndexes;
@@ -80,6 +81,7 @@ class EagerFollowerTest {
                         new OpenIndexes(
                                 IndexSettings.of(directory),
                                 (_, _, _) -> Optional.empty(),
+                                IndexKeys.none(),
                                 Clock.systemUTC());
                 var follower =
                         new LogFollower(

@@ -12,6 +12,7 @@ import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.ModSeq;
 import io.culver.search.extract.DocumentReader;
+import io.culver.search.index.IndexKeys;
 import io.culver.search.index.IndexSettings;
 import io.culver.search.index.IndexSource;
 import io.culver.search.index.LuceneThreads;
@@ -54,7 +55,11 @@ class LogFollowerTest {
         ModSeq seq = feed.append(ANNE, "Subject: hello\r\n\r\n");
         try (var threads = new LuceneThreads(1);
                 var indexes =
-                        new OpenIndexes(IndexSettings.of(directory), source, Clock.systemUTC());
+                        new OpenIndexes(
+                                IndexSettings.of(directory),
+                                source,
+                                IndexKeys.none(),
+                                Clock.systemUTC());
                 var follower = follower(indexes, threads)) {
             var failure =
                     assertThrows(
@@ -76,6 +81,7 @@ class LogFollowerTest {
                         new OpenIndexes(
                                 IndexSettings.of(directory),
                                 (_, _, _) -> Optional.empty(),
+                                IndexKeys.none(),
                                 Clock.systemUTC())) {
             var blocked =
                     threads.submit(() -> assertDoesNotThrow(() -> await(isFree), "never free"));

@@ -15,6 +15,7 @@ import io.culver.search.copy.MemoryCopies;
 import io.culver.search.extract.DocumentReader;
 import io.culver.search.extract.wire.SkipReason;
 import io.culver.search.index.Cancellation;
+import io.culver.search.index.IndexKeys;
 import io.culver.search.index.IndexSettings;
 import io.culver.search.index.LuceneThreads;
 import io.culver.search.index.OpenIndexes;
@@ -61,7 +62,10 @@ class UpkeepTest {
     void open() {
         indexes =
                 new OpenIndexes(
-                        IndexSettings.of(folder.resolve("indexes")), reader, Clock.systemUTC());
+                        IndexSettings.of(folder.resolve("indexes")),
+                        reader,
+                        IndexKeys.none(),
+                        Clock.systemUTC());
         var settings = new CopySettings(true, 1, Duration.ZERO, DataSize.ofMebibytes(1 << 10));
         scheduler = new CopyScheduler(settings, copies, indexes, Clock.systemUTC());
         follower =

@@ -72,7 +72,12 @@ public final class SealingKey {
 
     /** A key that only those know who have both this key and the seed. RFC 2104 */
     public SealingKey derive(byte[] seed) {
-        return new SealingKey(Sha256.hmac(key.getEncoded()).doFinal(seed));
+        return new SealingKey(export(seed).shared());
+    }
+
+    /** The octets of a {@linkplain #derive derived} key, for another process. */
+    public Octets export(byte[] seed) {
+        return Octets.wrap(Sha256.hmac(key.getEncoded()).doFinal(seed));
     }
 
     /**

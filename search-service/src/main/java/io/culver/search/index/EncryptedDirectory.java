@@ -1,0 +1,239 @@
+package io.culver.search.index;
+
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.random.RandomGenerator;
+import org.apache.lucene.index.CorruptIndexException;
+import org.apache.lucene.store.BufferedIndexInput;
+import org.apache.lucene.store.Directory;
+import org.apache.lucene.store.FSDirectory;
+import org.apache.lucene.store.FilterDirectory;
+import org.apache.lucene.store.IOContext;
+import org.apache.lucene.store.IndexInput;
+import org.apache.lucene.store.IndexOutput;
+import org.apache.lucene.store.OutputStreamIndexOutput;
+import org.apache.lucene.util.IOUtils;
+
+/**
+ * Encrypts each file that is written. Names, lengths and checksums are those of the plain files.
+ * Reads plain files, too, so an index can be used before and during its conversion. ADR 0136
+ */
+final class EncryptedDirectory extends FilterDirectory {
+    /** The file that is about to replace a plain one. Lucene uses no such name. */
+    private static final String CONVERTED = "converted";
+
+    private static final int WRITE_BUFFER = 4096;
+
+    private final Path path;
+    private final IndexKey key;
+    private final RandomGenerator random;
+
+    /**
+     * Making a cipher takes longer than decrypting ten buffers. There are at most as many as
+     * threads have ever used this index at the same time.
+     */
+    private final Queue<CounterCipher> idle = new ConcurrentLinkedQueue<>();
+
+    EncryptedDirectory(FSDirectory disk, IndexKey key, RandomGenerator random) {
+        super(disk);
+        this.path = disk.getDirectory();
+        this.key = key;
+        this.random = random;
+    }
+
+    private CounterCipher cipherAt(FileHeader file, long position) throws IOException {
+        CounterCipher found = idle.poll();
+        CounterCipher cipher = found == null ? new CounterCipher(key) : found;
+        cipher.seek(file, position);
+        return cipher;
+    }
+
+    @Override
+    public long fileLength(String name) throws IOException {
+        long stored = in.fileLength(name);
+        return isEncrypted(name) ? stored - FileHeader.OCTETS : stored;
+    }
+
+    private boolean isEncrypted(String name) throws IOException {
+        return FileHeader.read(path.resolve(name)).isPresent();
+    }
+
+    @Override
+    public IndexOutput createOutput(String name, IOContext context) throws IOException {
+        return encrypting(in.createOutput(name, context));
+    }
+
+    @Override
+    public IndexOutput createTempOutput(String prefix, String suffix, IOContext context)
+            throws IOException {
+        return encrypting(in.createTempOutput(prefix, suffix, context));
+    }
+
+    private IndexOutput encrypting(IndexOutput file) throws IOException {
+        FileHeader header = FileHeader.of(key, random);
+        file.writeBytes(header.toArray(), FileHeader.OCTETS); // only into its buffer
+        return new OutputStreamIndexOutput(
+                file.toString(), file.getName(), new Output(file, header), WRITE_BUFFER);
+    }
+
+    @Override
+    public IndexInput openInput(String name, IOContext context) throws IOException {
+        IndexInput file = in.openInput(name, context);
+        try {
+            byte[] beginning = new byte[(int) Math.min(file.length(), FileHeader.OCTETS)];
+            file.readBytes(beginning, 0, beginning.length);
+            Optional<FileHeader> header = FileHeader.parse(beginning);
+            if (header.isEmpty()) {
+                file.seek(0);
+                return file;
+            }
+            if (header.get().keyId() != key.id()) {
+                throw new CorruptIndexException("the file has another key than its index", file);
+            }
+            int buffer = BufferedIndexInput.bufferSize(context);
+            return new Input(file, FileHeader.OCTETS, header.get(), 0, buffer);
+        } catch (IOException | RuntimeException | Error e) {
+            IOUtils.closeWhileHandlingException(file);
+            throw e;
+        }
+    }
+
+    /**
+     * Replaces each plain file by an encrypted one, atomically. No writer may be open. After a
+     * crash the index is whole, and the next call continues.
+     */
+    void encryptPlainFiles() throws IOException {
+        IOUtils.deleteFilesIgnoringExceptions(in, CONVERTED);
+        try {
+            for (String name : in.listAll()) {
+                if (in.fileLength(name) > 0 && !isEncrypted(name)) {
+                    copyFrom(in, name, CONVERTED, IOContext.DEFAULT);
+                    in.sync(List.of(CONVERTED));
+                    in.rename(CONVERTED, name);
+                }
+            }
+        } finally {
+            IOUtils.deleteFilesIgnoringExceptions(in, CONVERTED);
+        }
+        in.syncMetaData();
+    }
+
+    /** The superclass would copy below this layer. */
+    @Override
+    public void copyFrom(Directory from, String source, String name, IOContext context)
+            throws IOException {
+        try (IndexInput plain = from.openInput(source, IOContext.READONCE);
+                IndexOutput out = createOutput(name, context)) {
+            out.copyBytes(plain, plain.length());
+        }
+    }
+
+    private final class Output extends OutputStream {
+        private final IndexOutput file;
+        private final FileHeader header;
+
+        Output(IndexOutput file, FileHeader header) {
+            this.file = file;
+            this.header = header;
+        }
+
+        @Override
+        public void write(int octet) throws IOException {
+            write(new byte[] {(byte) octet}, 0, 1);
+        }
+
+        @Override
+        public void write(byte[] octets, int offset, int length) throws IOException {
+            CounterCipher cipher = cipherAt(header, file.getFilePointer() - FileHeader.OCTETS);
+            cipher.encrypt(octets, offset, length, file);
+            idle.add(cipher);
+        }
+
+        @Override
+        public void close() throws IOException {
+            file.close();
+        }
+    }
+
+    /** A file or a slice of it. Only its buffer has plain octets. */
+    private final class Input extends BufferedIndexInput {
+        private IndexInput stored;
+        private final int skipped;
+        private final FileHeader header;
+        private final long start;
+        private final long length;
+
+        /**
+         * @param skipped the octets of {@code stored} before the content
+         * @param start the position of the content in the plain file
+         */
+        Input(IndexInput stored, int skipped, FileHeader header, long start, int buffer) {
+            super(stored.toString(), buffer);
+            this.stored = stored;
+            this.skipped = skipped;
+            this.header = header;
+            this.start = start;
+            this.length = stored.length() - skipped;
+        }
+
+        @Override
+        protected void readInternal(ByteBuffer into) throws IOException {
+            long at = getFilePointer();
+            int count = into.remaining();
+            if (at + count > length) {
+                throw new EOFException("read past the end of " + this);
+            }
+            stored.seek(skipped + at);
+            CounterCipher cipher = cipherAt(header, start + at);
+            cipher.decrypt(stored, into.array(), into.arrayOffset() + into.position(), count);
+            idle.add(cipher);
+            into.position(into.limit());
+        }
+
+        @Override
+        protected void seekInternal(long position) throws IOException {
+            if (position < 0 || position > length) {
+                throw new EOFException("seek past the end of " + this);
+            }
+        }
+
+        @Override
+        public long length() {
+            return length;
+        }
+
+        @Override
+        public void prefetch(long offset, long count) throws IOException {
+            stored.prefetch(skipped + offset, count);
+        }
+
+        @Override
+        public IndexInput slice(String description, long offset, long count) throws IOException {
+            if (offset < 0) {
+                throw new IllegalArgumentException("slice before the beginning of " + this);
+            }
+            IndexInput part = stored.slice(description, skipped + offset, count);
+            int buffer = Math.clamp(count, MIN_BUFFER_SIZE, getBufferSize());
+            return new Input(part, 0, header, start + offset, buffer);
+        }
+
+        @Override
+        public Input clone() {
+            var clone = (Input) super.clone();
+            clone.stored = stored.clone();
+            return clone;
+        }
+
+        @Override
+        public void close() throws IOException {
+            stored.close();
+        }
+    }
+}
