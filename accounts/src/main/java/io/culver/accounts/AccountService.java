@@ -179,6 +179,7 @@ public final class AccountService implements AutoCloseable {
                     return hasEnded.get();
                 };
         mtaLogins.relyOn(cached);
+        recipients.leavers().relyOn(cached);
         accounts.groupTimes().relyOn(cached);
     }
 
@@ -187,12 +188,15 @@ public final class AccountService implements AutoCloseable {
                 identities,
                 store.directory(),
                 accounts,
-                recipients.leavers(),
+                recipients.holders(),
                 recipients::isInheritedAlias);
     }
 
     private void connect(MailLifecycle mail) {
-        accounts.onCreation(recipients.leavers()::link);
+        accounts.onCreation(it -> {
+            recipients.leavers().link(it);
+            recipients.holders().note(it);
+        });
         recipients.leavers().onChange(mail::followLeaving);
         accounts.onAccessChange(this::accessChanged);
         accounts.beforeNewPassword(

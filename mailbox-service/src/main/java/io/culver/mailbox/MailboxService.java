@@ -240,7 +240,12 @@ public final class MailboxService implements AutoCloseable {
                         .firstAfter(IntentLimits.RENEWAL)
                         .urgent());
         if (accounts.standings().followDirectory()) {
-            rounds.start(new DirectoryReview(accounts.standings(), copy::isHeld).round());
+            rounds.start(
+                    new DirectoryReview(
+                                    accounts.standings(),
+                                    accounts.recipients().holders(),
+                                    copy::isHeld)
+                            .round());
         }
         for (AccountService.Periodic it : accounts.periodicWork()) {
             rounds.start(

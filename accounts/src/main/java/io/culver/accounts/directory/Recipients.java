@@ -39,6 +39,7 @@ public final class Recipients {
     private final SenderRule senderRule;
     private final Leavers leavers;
     private final Standings standings;
+    private final EntryHolders holders;
     private volatile Doubt doubt = (_, _, _) -> false;
 
     /** What decides about an address besides the accounts. */
@@ -82,6 +83,10 @@ public final class Recipients {
         this.leavers = new Leavers(sources, store, clock);
         leavers.onGroups(accounts.sourceGroups()::take);
         this.standings = new Standings(directory, leavers, routes::isSuspended);
+        var names = new LoginsByAccountId(store.registry(), directory, forms, clock);
+        this.holders =
+                new EntryHolders(
+                        store.registry(), accounts, names, standings, sources.users().isPresent());
         this.lookups = new RecipientLookups(clock);
         this.senderRule = new SenderRule(this);
     }
@@ -103,6 +108,10 @@ public final class Recipients {
 
     public Standings standings() {
         return standings;
+    }
+
+    public EntryHolders holders() {
+        return holders;
     }
 
     public SenderRule senderRule() {
@@ -265,13 +274,19 @@ public final class Recipients {
 
     private Optional<DirectoryEntry> account(LoginName login) {
         Optional<DirectoryEntry> known = directory.findQuickly(login);
-        if (known.isPresent() || deleted.containsAny(forms.of(login))) {
+        if (known.isPresent()) {
             return known;
         }
         // If the directory fails now, the mail waits, and no account is left without its link.
         Set<IdentitySources.Entry> person = sources.passwords().entries(Set.of(login));
+        Optional<DirectoryEntry> renamed =
+                holders.follow(login, IdentitySources.Entry.idsOf(person));
+        if (renamed.isPresent() || deleted.containsAny(forms.of(login))) {
+            return renamed;
+        }
         DirectoryEntry entry = accounts.findOrAdd(login);
         leavers.link(entry.account(), person);
+        holders.note(entry);
         log.atInfo()
                 .addKeyValue("user", login)
                 .addKeyValue("account", entry.account())

@@ -16,12 +16,22 @@ public record AcceptedLogin(Identity identity, LoginBasis basis) {
 
     /** A login by the password that has this stored hash. */
     static AcceptedLogin of(Identity identity, PasswordHash hash, List<ExtraCredential> own) {
+        return of(identity, Passwords.markOf(hash), own);
+    }
+
+    /** This login, with the second factor among these credentials. */
+    AcceptedLogin with(List<ExtraCredential> own) {
+        return of(identity, basis.password(), own);
+    }
+
+    /** A login by the password with this mark. */
+    static AcceptedLogin of(Identity identity, String mark, List<ExtraCredential> own) {
         return new AcceptedLogin(
                 identity,
                 new LoginBasis(
                         identity.user(),
                         identity.credential(),
-                        Passwords.markOf(hash),
+                        mark,
                         LoginBasis.secondFactorIn(own)));
     }
 }

@@ -1,11 +1,14 @@
 package io.culver.accounts.login;
 
 import io.culver.accounts.directory.Accounts;
+import io.culver.accounts.directory.EntryHolders;
 import io.culver.accounts.password.OpaqueString;
+import io.culver.accounts.password.Passwords;
 import io.culver.accounts.source.ExternalUser;
 import io.culver.accounts.source.IdentitySources;
 import io.culver.accounts.source.Leavers;
 import io.culver.accounts.source.LoginMethod;
+import io.culver.accounts.source.PasswordStamp;
 import io.culver.accounts.source.oidc.CodeFlow;
 import io.culver.accounts.store.AccountDirectory;
 import io.culver.accounts.store.DirectoryEntry;
@@ -18,7 +21,9 @@ import io.culver.model.SignOnRefusal;
 import io.culver.model.login.Credential;
 import io.culver.model.login.Identity;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
@@ -30,6 +35,7 @@ public final class ExternalLogins {
     private final AccountDirectory directory;
     private final Accounts accounts;
     private final Leavers leavers;
+    private final EntryHolders holders;
     private final BiPredicate<DirectoryEntry, LoginName> isInheritedAlias;
     private volatile BiConsumer<AccountId, Optional<Instant>> signOnGuard = (_, _) -> {};
 
@@ -37,10 +43,11 @@ public final class ExternalLogins {
             IdentitySources sources,
             AccountDirectory directory,
             Accounts accounts,
-            Leavers leavers,
+            EntryHolders holders,
             BiPredicate<DirectoryEntry, LoginName> isInheritedAlias) {
         this.isInheritedAlias = isInheritedAlias;
-        this.leavers = leavers;
+        this.holders = holders;
+        this.leavers = holders.standings().leavers();
         this.sources = sources;
         this.directory = directory;
         this.accounts = accounts;
@@ -85,18 +92,24 @@ public final class ExternalLogins {
      * AUTHENTICATION_FAILED} if the user has no account, or one that is disabled or has a password
      * of its own; {@code UNAVAILABLE}.
      */
-    Optional<Identity> byPassword(LoginName login, Secret password) {
+    Optional<AcceptedLogin> byPassword(LoginName login, Secret password) {
         return Stream.of(OpaqueString.inUtf8(password), password)
                 .distinct()
                 .flatMap(it -> sources.passwords().verify(login, it).stream())
                 .findFirst()
-                .map(user -> entry(user, true))
-                .map(entry -> {
-                    if (entry.hasPassword()) {
-                        throw refusal("The account has a password of its own");
-                    }
-                    return Authenticator.identity(entry, Identity.PASSWORD);
-                });
+                .map(this::accept);
+    }
+
+    private AcceptedLogin accept(ExternalUser user) {
+        DirectoryEntry entry = entry(user, true);
+        if (entry.hasPassword()) {
+            throw refusal("The account has a password of its own");
+        }
+        String mark =
+                leavers.stampOf(user)
+                        .map(PasswordStamp::mark)
+                        .orElse(Passwords.markOf(entry.hash()));
+        return AcceptedLogin.of(Authenticator.identity(entry, Identity.PASSWORD), mark, List.of());
     }
 
     private DirectoryEntry entry(ExternalUser user, boolean byPassword) {
@@ -111,7 +124,8 @@ public final class ExternalLogins {
             throw SignOnRefusal.DISABLED.because("the LDAP directory no longer has its user");
         }
         if (byPassword) {
-            leavers.noteLogin(entry);
+            leavers.noteLogin(entry, user);
+            holders.note(entry);
         }
         BooleanSupplier isInherited = () -> isInheritedAlias.test(entry, user.login());
         if (user.subject()
@@ -135,7 +149,10 @@ public final class ExternalLogins {
     private DirectoryEntry account(ExternalUser user) {
         if (user.getsAccount()) {
             try {
-                return accounts.findOrAdd(user.login());
+                return directory
+                        .findQuickly(user.login())
+                        .or(() -> renamed(user))
+                        .orElseGet(() -> accounts.findOrAdd(user.login()));
             } catch (MailException e) {
                 boolean isRefused =
                         e.error() == MailError.INVALID
@@ -147,6 +164,14 @@ public final class ExternalLogins {
             }
         }
         return directory.findQuickly(user.login()).orElseThrow(SignOnRefusal.NO_ACCOUNT::refusal);
+    }
+
+    private Optional<DirectoryEntry> renamed(ExternalUser user) {
+        if (!holders.isInUse()) {
+            return Optional.empty();
+        }
+        Set<String> ids = user.entry().map(Set::of).orElseGet(() -> leavers.idsOf(user.login()));
+        return holders.follow(user.login(), ids);
     }
 
     private static MailException refusal(String reason) {

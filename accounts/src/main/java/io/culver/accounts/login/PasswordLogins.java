@@ -87,7 +87,7 @@ public final class PasswordLogins {
             // Another source knows the account by a name that this directory does not have.
             List<ExtraCredential> others = credentials.list(identity.account());
             secondFactors.check(identity.account(), others, given).confirmation().run();
-            return AcceptedLogin.of(identity);
+            return accepted.with(others);
         }
         return accepted;
     }
@@ -104,9 +104,9 @@ public final class PasswordLogins {
             int position,
             Consumer<Octets> verified) {
         if (entry.filter(DirectoryEntry::hasPassword).isEmpty()) {
-            Optional<Identity> other = external.byPassword(login, check.password());
+            Optional<AcceptedLogin> other = external.byPassword(login, check.password());
             if (other.isPresent()) {
-                return AcceptedLogin.of(other.get(), PasswordHash.NONE, own);
+                return other.get().with(own);
             }
         }
         // With its own name, an unknown user shares no hash with others, which would be quicker.

@@ -6,10 +6,12 @@ import io.culver.accounts.credential.AppPasswords;
 import io.culver.accounts.credential.CredentialRepository;
 import io.culver.accounts.directory.LoginsByAccountId;
 import io.culver.accounts.password.Passwords;
+import io.culver.accounts.source.PasswordStamp;
 import io.culver.accounts.standing.Standing;
 import io.culver.accounts.standing.Standings;
 import io.culver.accounts.store.AccountDirectory;
 import io.culver.accounts.store.DirectoryEntry;
+import io.culver.accounts.store.PasswordHash;
 import io.culver.model.AccountId;
 import io.culver.model.LoginName;
 import io.culver.model.login.Identity;
@@ -27,6 +29,8 @@ public record PresentCredentials(
         CredentialRepository credentials,
         LoginsByAccountId names,
         Standings standings) {
+    private static final String NONE = Passwords.markOf(PasswordHash.NONE);
+
     /**
      * The credentials of one account, without their secrets.
      *
@@ -35,6 +39,7 @@ public record PresentCredentials(
      *     id does not find it
      * @param ids of those besides the password
      * @param lacksEntry whether LDAP should have the user, and does not
+     * @param stamps of the passwords that LDAP has
      */
     public record Found(
             Standing standing,
@@ -42,7 +47,8 @@ public record PresentCredentials(
             Optional<String> password,
             String secondFactor,
             Set<String> ids,
-            boolean lacksEntry) {
+            boolean lacksEntry,
+            List<PasswordStamp> stamps) {
         public boolean mayLogIn() {
             return standing == Standing.GOOD;
         }
@@ -56,10 +62,27 @@ public record PresentCredentials(
                 return false;
             }
             boolean isSame =
-                    password.map(basis.password()::equals).orElse(true)
+                    isPresent(basis.password())
                             && (secondFactor.isEmpty()
                                     || secondFactor.equals(basis.secondFactor()));
             return mayLogIn() && (basis.password().isEmpty() || isSame);
+        }
+
+        private boolean isPresent(String mark) {
+            Optional<PasswordStamp> stamp = PasswordStamp.parse(mark);
+            String own = stamp.isPresent() ? NONE : mark;
+            return password.map(own::equals).orElse(true)
+                    && stamp.map(it -> it.holdsAmong(stamps)).orElse(true);
+        }
+
+        /** The mark of the present password, if LDAP has it. */
+        public Optional<String> ldapPassword() {
+            return PasswordStamp.ofAny(stamps).map(PasswordStamp::mark);
+        }
+
+        /** Whether LDAP has replaced the password that has this {@link #ldapPassword}. */
+        public boolean hasReplaced(String mark) {
+            return !isPresent(mark);
         }
 
         /**
@@ -67,14 +90,19 @@ public record PresentCredentials(
          * now on.
          */
         public LoginBasis complete(LoginBasis basis) {
-            return basis.password().isEmpty() && basis.credential().equals(Identity.PASSWORD)
+            boolean isUnknown = basis.password().isEmpty() || basis.password().equals(NONE);
+            return isUnknown && basis.credential().equals(Identity.PASSWORD)
                     ? ofPassword(basis.user())
                     : basis;
         }
 
         /** The basis of a login by the present password. */
         public LoginBasis ofPassword(LoginName user) {
-            return new LoginBasis(user, Identity.PASSWORD, password.orElse(""), secondFactor);
+            return new LoginBasis(
+                    user,
+                    Identity.PASSWORD,
+                    ldapPassword().or(() -> password).orElse(""),
+                    secondFactor);
         }
     }
 
@@ -92,7 +120,8 @@ public record PresentCredentials(
                 entry.map(it -> Passwords.markOf(it.hash())),
                 LoginBasis.secondFactorIn(own),
                 own.stream().map(ExtraCredential::id).collect(Collectors.toUnmodifiableSet()),
-                entry.filter(standings.leavers()::include).isPresent());
+                entry.filter(standings.leavers()::include).isPresent(),
+                entry.map(standings.leavers()::stamps).orElse(List.of()));
     }
 
     private Optional<DirectoryEntry> entry(AccountId account, LoginName name) {

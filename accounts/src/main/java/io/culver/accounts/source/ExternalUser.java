@@ -18,6 +18,7 @@ import java.util.Set;
  * @param entry the id of their LDAP entry, which no later entry gets; an empty text if it is
  *     withheld
  * @param subject the same at an OpenID provider
+ * @param passwordChanged as {@link PasswordStamp#changed}
  */
 public record ExternalUser(
         LoginName login,
@@ -26,7 +27,8 @@ public record ExternalUser(
         Optional<Set<GroupName>> groups,
         Optional<Instant> authenticated,
         Optional<String> entry,
-        Optional<LinkedSubjects.Subject> subject) {
+        Optional<LinkedSubjects.Subject> subject,
+        Instant passwordChanged) {
     public ExternalUser {
         groups = groups.map(Set::copyOf);
     }
@@ -43,7 +45,8 @@ public record ExternalUser(
                 groups,
                 Optional.empty(),
                 Optional.empty(),
-                Optional.empty());
+                Optional.empty(),
+                PasswordStamp.UNSTATED);
     }
 
     /** A user whose session need not end, and whose groups are Culver's. */
@@ -52,14 +55,22 @@ public record ExternalUser(
     }
 
     public ExternalUser authenticatedAt(Optional<Instant> time) {
-        return new ExternalUser(login, getsAccount, expires, groups, time, entry, subject);
+        return new ExternalUser(
+                login, getsAccount, expires, groups, time, entry, subject, passwordChanged);
     }
 
     public ExternalUser withEntry(Optional<String> id) {
-        return new ExternalUser(login, getsAccount, expires, groups, authenticated, id, subject);
+        return new ExternalUser(
+                login, getsAccount, expires, groups, authenticated, id, subject, passwordChanged);
     }
 
     public ExternalUser withSubject(Optional<LinkedSubjects.Subject> id) {
-        return new ExternalUser(login, getsAccount, expires, groups, authenticated, entry, id);
+        return new ExternalUser(
+                login, getsAccount, expires, groups, authenticated, entry, id, passwordChanged);
+    }
+
+    public ExternalUser withPasswordOf(Instant time) {
+        return new ExternalUser(
+                login, getsAccount, expires, groups, authenticated, entry, subject, time);
     }
 }

@@ -5,6 +5,7 @@ import io.culver.model.LoginName;
 import io.culver.model.Secret;
 import io.culver.model.probe.SickNeighbour;
 import io.culver.model.probe.SlowCalls;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,9 +33,10 @@ public record IdentitySources(
      *
      * @param id which no later entry gets; an empty text if it has none
      * @param groups as {@link ExternalUser#groups}
+     * @param passwordChanged as {@link PasswordStamp#changed}
      */
-    public record Entry(String id, Optional<Set<GroupName>> groups) {
-        static Set<String> idsOf(Set<Entry> entries) {
+    public record Entry(String id, Optional<Set<GroupName>> groups, Instant passwordChanged) {
+        public static Set<String> idsOf(Set<Entry> entries) {
             return entries.stream()
                     .map(Entry::id)
                     .filter(it -> !it.isEmpty())
@@ -53,6 +55,14 @@ public record IdentitySources(
 
         /** The entries with these names. Fails with {@code UNAVAILABLE}. */
         default Set<Entry> entries(Set<LoginName> names) {
+            return Set.of();
+        }
+
+        /**
+         * The entries with these ids, whatever their names are; none unless accounts follow those
+         * names. Fails with {@code UNAVAILABLE}.
+         */
+        default Set<Entry> renamedEntries(Set<String> ids) {
             return Set.of();
         }
 

@@ -10,6 +10,7 @@ import io.culver.accounts.store.DirectoryEntry;
 import io.culver.accounts.store.Registry;
 import io.culver.model.AccountId;
 import io.culver.model.GroupName;
+import io.culver.model.LoginName;
 import io.culver.model.MailException;
 import io.culver.model.Octets;
 import io.culver.model.time.Clocks;
@@ -21,7 +22,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -55,10 +58,19 @@ public final class Leavers {
     }
 
     /**
-     * @param entries empty if the directory was away
+     * @param entries the last ones that the directory has returned
      */
-    private record Answer(
-            Presence presence, Optional<Set<Entry>> entries, Instant asked, Instant compared) {}
+    private record Answer(Presence presence, Set<Entry> entries, Instant asked, Instant compared) {
+        Answer expired() {
+            return new Answer(presence, entries, Instant.MIN, Instant.MIN);
+        }
+
+        List<PasswordStamp> stamps() {
+            return entries.stream()
+                    .map(it -> PasswordStamp.of(it.id(), it.passwordChanged()))
+                    .toList();
+        }
+    }
 
     private final IdentitySources sources;
     private final AccountDirectory directory;
@@ -69,6 +81,8 @@ public final class Leavers {
     private final Cache<AccountId, Answer> answers =
             Caffeine.newBuilder().maximumSize(ACCOUNTS).executor(Runnable::run).build();
     private volatile Instant awayUntil = Instant.MIN;
+    private volatile Instant withoutStampsUntil = Instant.MIN;
+    private volatile BooleanSupplier allNodesReadStamps = () -> false;
     private volatile Consumer<AccountId> listener = _ -> {};
 
     private volatile BiConsumer<DirectoryEntry, Set<GroupName>> groups = (_, _) -> {};
@@ -123,41 +137,122 @@ public final class Leavers {
         return sources.passwords().hasEntries();
     }
 
-    private Presence presence(DirectoryEntry user) {
-        if (!concerns(user)) {
-            return Presence.PRESENT;
+    /** Sets whether no node ends a login that has a stamp, as those of an earlier release do. */
+    public void relyOn(BooleanSupplier condition) {
+        allNodesReadStamps = condition;
+    }
+
+    /** Asking costs a read, which a renewal must not pay each time. */
+    private boolean usesStamps() {
+        Instant now = clock.instant();
+        if (now.isBefore(withoutStampsUntil)) {
+            return false;
         }
+        if (allNodesReadStamps.getAsBoolean()) {
+            return true;
+        }
+        withoutStampsUntil = now.plus(KEPT);
+        return false;
+    }
+
+    /** When the passwords of an account's people were set. Asks no more than {@link #include}. */
+    public List<PasswordStamp> stamps(DirectoryEntry user) {
+        return concerns(user) && usesStamps() ? answer(user).stamps() : List.of();
+    }
+
+    /** The stamp for a login by this person's password. */
+    public Optional<PasswordStamp> stampOf(ExternalUser person) {
+        return Optional.of(PasswordStamp.of(person.entry().orElse(""), person.passwordChanged()))
+                .filter(_ -> hasDirectory() && usesStamps());
+    }
+
+    /** Whether the directory has this user or has had them. True if it cannot be asked. */
+    public boolean mayKnow(DirectoryEntry user) {
+        return concerns(user)
+                && (!linkedTo(user.account()).isEmpty()
+                        || !ask(user).equals(Optional.of(Set.of())));
+    }
+
+    /**
+     * Whether a user of the directory has got a password in Culver, and so no longer follows it.
+     */
+    public boolean isOverriddenBy(DirectoryEntry user) {
+        return user.hasPassword() && hasDirectory() && !linkedTo(user.account()).isEmpty();
+    }
+
+    /** The ids of the entries that an account belongs to. */
+    public Set<String> linkedTo(AccountId account) {
+        return links.of(account);
+    }
+
+    /** Whether the last answers stand in for a directory that has not responded. */
+    public boolean isAway() {
+        return clock.instant().isBefore(awayUntil);
+    }
+
+    /**
+     * As {@link #includeForCertain}, but asks now, and takes no groups. So it can be called while
+     * the groups of another user are taken.
+     */
+    public boolean includeNow(DirectoryEntry user) {
+        return concerns(user)
+                && isCertain(
+                        compare(user, ask(user), _ -> {})
+                                .map(Answer::presence)
+                                .orElseGet(() -> stored(user.account())));
+    }
+
+    private Presence presence(DirectoryEntry user) {
+        return concerns(user) ? answer(user).presence : Presence.PRESENT;
+    }
+
+    private Answer answer(DirectoryEntry user) {
         Instant now = clock.instant();
         Optional<Answer> known = Optional.ofNullable(answers.getIfPresent(user.account()));
         return known.filter(it -> now.isBefore(it.asked.plus(KEPT)))
-                .orElseGet(() -> renew(user, known, now))
-                .presence;
+                .orElseGet(() -> renew(user, known, now));
     }
 
     private Answer renew(DirectoryEntry user, Optional<Answer> known, Instant now) {
         Optional<Set<Entry>> entries = ask(user);
+        Set<Entry> last = known.map(Answer::entries).orElse(Set.of());
         Answer next =
-                known.filter(it -> it.presence == Presence.PRESENT && entries.isPresent())
-                        .filter(it ->
-                                it.entries.equals(entries)
-                                        && now.isBefore(it.compared.plus(COMPARED)))
-                        .map(it -> new Answer(it.presence, entries, now, it.compared))
-                        .orElseGet(() -> compare(user, entries, now));
+                known.filter(it ->
+                                it.presence == Presence.PRESENT
+                                        && entries.equals(Optional.of(last)))
+                        .filter(it -> now.isBefore(it.compared.plus(COMPARED)))
+                        .map(it -> new Answer(it.presence, last, now, it.compared))
+                        .or(() -> compare(user, entries, own -> takeGroups(user, own)))
+                        .orElseGet(
+                                () -> new Answer(stored(user.account()), last, now, Instant.MIN));
         answers.put(user.account(), next);
         return next;
     }
 
     /**
      * The answer is stored, so that it holds on all nodes and after restarts while the directory is
-     * away.
+     * away. Empty if there is no valid answer.
+     *
+     * @param named the entries with the user's names
+     * @param taker gets the user's own entries
      */
-    private Answer compare(DirectoryEntry user, Optional<Set<Entry>> entries, Instant now) {
-        Optional<Presence> found = entries.map(it -> judge(user, it));
-        if (found.isEmpty() || (found.get() != Presence.PRESENT && isOutdated(user))) {
-            return new Answer(stored(user.account()), Optional.empty(), now, now);
+    private Optional<Answer> compare(
+            DirectoryEntry user, Optional<Set<Entry>> named, Consumer<List<Entry>> taker) {
+        Optional<Answer> found = named.map(it -> judged(user, it, taker));
+        if (found.filter(it -> it.presence == Presence.GONE).isPresent()) {
+            Set<String> linked = links.of(user.account());
+            found =
+                    ask(() -> sources.passwords().renamedEntries(linked))
+                            .map(it -> judged(user, it, taker));
         }
-        record(user, found.get() != Presence.PRESENT);
-        return new Answer(found.get(), entries, now, now);
+        found = found.filter(it -> it.presence == Presence.PRESENT || !isOutdated(user));
+        found.ifPresent(it -> record(user, it.presence != Presence.PRESENT));
+        return found;
+    }
+
+    private Answer judged(DirectoryEntry user, Set<Entry> entries, Consumer<List<Entry>> taker) {
+        Instant now = clock.instant();
+        return new Answer(judge(user, entries, taker), entries, now, now);
     }
 
     /** Nobody leaves because the directory lacks a name that their account no longer has. */
@@ -165,14 +260,14 @@ public final class Leavers {
         return !directory.findQuickly(user.login()).equals(Optional.of(user));
     }
 
-    private Presence judge(DirectoryEntry user, Set<Entry> entries) {
+    private Presence judge(DirectoryEntry user, Set<Entry> entries, Consumer<List<Entry>> taker) {
         Set<String> linked = linked(user, entries);
         List<Entry> own =
                 entries.stream()
                         .filter(it -> linked.isEmpty() || linked.contains(it.id()))
                         .toList();
         if (!own.isEmpty()) {
-            takeGroups(user, own);
+            taker.accept(own);
             return Presence.PRESENT;
         }
         if (entries.stream().anyMatch(it -> it.id().isEmpty())) {
@@ -305,24 +400,38 @@ public final class Leavers {
         forget(account);
     }
 
-    /** The directory has just accepted this user's password, so it no longer lacks them. */
-    public void noteLogin(DirectoryEntry user) {
-        answers.asMap()
-                .computeIfPresent(
-                        user.account(), (_, it) -> it.presence == Presence.PRESENT ? it : null);
+    /** The directory has just accepted this password, so an answer that refuses it is outdated. */
+    public void noteLogin(DirectoryEntry user, ExternalUser person) {
+        var stamp = PasswordStamp.of(person.entry().orElse(""), person.passwordChanged());
+        Answer known = answers.getIfPresent(user.account());
+        if (known != null
+                && (known.presence != Presence.PRESENT || !stamp.holdsAmong(known.stamps()))) {
+            forget(user.account());
+        }
     }
 
     /** The next question about this account goes to the directory. */
     public void forget(AccountId account) {
-        answers.invalidate(account);
+        answers.asMap().computeIfPresent(account, (_, it) -> it.expired());
+    }
+
+    /** The ids of the entries with this name; none while the directory is away. */
+    public Set<String> idsOf(LoginName name) {
+        return ask(() -> sources.passwords().entries(Set.of(name)))
+                .map(Entry::idsOf)
+                .orElse(Set.of());
     }
 
     private Optional<Set<Entry>> ask(DirectoryEntry user) {
-        if (clock.instant().isBefore(awayUntil)) {
+        return ask(() -> sources.passwords().entries(user.names()));
+    }
+
+    private Optional<Set<Entry>> ask(Supplier<Set<Entry>> search) {
+        if (isAway()) {
             return Optional.empty();
         }
         try {
-            return Optional.of(sources.passwords().entries(user.names()));
+            return Optional.of(search.get());
         } catch (MailException _) {
             awayUntil = clock.instant().plus(KEPT); // the source has logged it
             return Optional.empty();

@@ -1,6 +1,7 @@
 package io.culver.accounts.source;
 
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 
 /** Logs when another system stops responding and when it responds again, not each failure. */
@@ -8,6 +9,7 @@ public final class Outage {
     private final Logger log;
     private final String system;
     private final AtomicBoolean isAway = new AtomicBoolean();
+    private volatile Consumer<Exception> report = this::warn;
 
     /**
      * Starts with a system that responds.
@@ -19,14 +21,23 @@ public final class Outage {
         this.system = system;
     }
 
+    /** Replaces the log's warning, for a command that prints the cause itself. */
+    public void reportTo(Consumer<Exception> taker) {
+        report = taker;
+    }
+
     public void begin(Exception cause) {
         if (!isAway.getAndSet(true)) {
-            log.atWarn()
-                    .addKeyValue("system", system)
-                    .setCause(cause)
-                    .log(
-                            "Identity source does not respond; logins and lookups that need it fail for now");
+            report.accept(cause);
         }
+    }
+
+    private void warn(Exception cause) {
+        log.atWarn()
+                .addKeyValue("system", system)
+                .setCause(cause)
+                .log(
+                        "Identity source does not respond; logins and lookups that need it fail for now");
     }
 
     public boolean isOn() {

@@ -26,6 +26,11 @@ public record Standings(
         return of(user);
     }
 
+    /** The same, but leaves the user's groups as they are. See {@link Leavers#includeNow}. */
+    public Standing afreshWithoutGroups(DirectoryEntry user) {
+        return decide(user, leavers::includeNow);
+    }
+
     /** By the last stored answer of the LDAP directory, which is not asked. Writes nothing. */
     public Standing recorded(DirectoryEntry user) {
         return decide(user, leavers::wasIncludedForCertain);
@@ -42,11 +47,6 @@ public record Standings(
     /** Whether the LDAP directory decides about any account. */
     public boolean followDirectory() {
         return leavers.hasDirectory();
-    }
-
-    /** Whether it decides about this one. */
-    public boolean followDirectory(DirectoryEntry user) {
-        return leavers.concerns(user) && !user.isDisabled();
     }
 
     /** Whether a master user may open the account, which does not depend on its own user. */

@@ -170,6 +170,15 @@ public final class AccountSections {
                     Fate.ofAccount(
                             SHIPPED, Fate.Pack.CARRIED, IGNORED, SKIPPED, Erasure.WITH_MAIL));
 
+    public static final Section LDAP_HOLDERS =
+            new Section(
+                    "ldap-holders PART",
+                    "digest of an LDAP entry's id",
+                    "the id of the account that is linked to it",
+                    Bound.readByName("entries that ever had an account / 4,096"),
+                    Fate.ofInstallation(
+                            Fate.Standby.LOCAL, SKIPPED, Erasure.leaves("a digest and an id")));
+
     public static final Section OIDC_SUBJECTS =
             new Section(
                     "journal-oidc-XYZ",
@@ -273,6 +282,7 @@ public final class AccountSections {
                     FORMER,
                     LEFT,
                     LDAP_ENTRIES,
+                    LDAP_HOLDERS,
                     OIDC_SUBJECTS,
                     UNCONFIRMED_GROUPS,
                     ALIASES_IN,

@@ -12,6 +12,7 @@ import io.culver.accounts.login.ScramLogins;
 import io.culver.accounts.password.Passwords;
 import io.culver.accounts.source.IdentitySources;
 import io.culver.accounts.source.Leavers;
+import io.culver.accounts.standing.Standings;
 import io.culver.accounts.store.AccountStore;
 import io.culver.accounts.store.memory.MemoryAccountStore;
 import io.culver.model.AccountId;
@@ -82,7 +83,19 @@ public final class DirectoryRig implements AutoCloseable {
                         sources,
                         store.directory(),
                         accounts,
-                        new Leavers(sources, store, clock),
+                        new EntryHolders(
+                                store.registry(),
+                                accounts,
+                                new LoginsByAccountId(
+                                        store.registry(),
+                                        store.directory(),
+                                        new NameForms(""),
+                                        clock),
+                                new Standings(
+                                        store.directory(),
+                                        new Leavers(sources, store, clock),
+                                        _ -> false),
+                                false),
                         (_, _) -> false);
         var byPassword =
                 new PasswordLogins(

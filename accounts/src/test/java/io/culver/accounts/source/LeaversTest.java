@@ -47,7 +47,7 @@ class LeaversTest implements IdentitySources.Passwords {
     public Set<Entry> entries(Set<LoginName> names) {
         return answer.orElseThrow(() -> new MailException(MailError.UNAVAILABLE, "away"))
                 ? Set.of()
-                : Set.of(new Entry(entry, groups));
+                : Set.of(new Entry(entry, groups, PasswordStamp.UNSTATED));
     }
 
     @Override

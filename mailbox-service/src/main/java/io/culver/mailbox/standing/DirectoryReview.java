@@ -1,5 +1,6 @@
 package io.culver.mailbox.standing;
 
+import io.culver.accounts.directory.EntryHolders;
 import io.culver.accounts.standing.Standings;
 import io.culver.accounts.store.DirectoryEntry;
 import io.culver.accounts.store.DirectorySlice;
@@ -12,7 +13,8 @@ import java.util.function.BooleanSupplier;
  * Asks the LDAP directory about this node's share of the accounts. So a user who does not log in is
  * linked, and leaves their groups and distribution lists, too.
  */
-public record DirectoryReview(Standings standings, BooleanSupplier isStandby) {
+public record DirectoryReview(
+        Standings standings, EntryHolders holders, BooleanSupplier isStandby) {
     private static final Duration PERIOD = Duration.ofMinutes(5);
 
     /** So that a node sends at most 50 searches a second. */
@@ -33,8 +35,9 @@ public record DirectoryReview(Standings standings, BooleanSupplier isStandby) {
     }
 
     private void review(DirectoryEntry user, Pass pass) {
-        if (standings.followDirectory(user)) {
+        if (standings.leavers().concerns(user)) {
             var _ = standings.of(user);
+            holders.note(user);
             pass.pause(BETWEEN_ACCOUNTS);
         }
     }

@@ -8,6 +8,8 @@ import com.unboundid.ldap.listener.InMemoryDirectoryServer;
 import com.unboundid.ldap.listener.InMemoryDirectoryServerConfig;
 import com.unboundid.ldap.listener.InMemoryListenerConfig;
 import com.unboundid.ldap.sdk.LDAPException;
+import com.unboundid.ldap.sdk.Modification;
+import com.unboundid.ldap.sdk.ModificationType;
 import com.unboundid.ldif.LDIFException;
 import io.culver.model.LoginName;
 import io.culver.node.frame.access.AddAdministrator;
@@ -18,6 +20,7 @@ import io.culver.standalone.server.LookupClient;
 import io.culver.testkit.ManualClock;
 import io.culver.testkit.imap.ImapClient;
 import io.culver.testkit.net.LmtpClient;
+import io.culver.testkit.net.ReservedPort;
 import io.culver.testkit.net.SmtpSink;
 import io.culver.testkit.net.WebhookServer;
 import java.io.IOException;
@@ -42,7 +45,7 @@ import tools.jackson.databind.JsonNode;
  * get mail.
  */
 final class AccessWorld implements AutoCloseable {
-    private static final String BASE = "dc=example,dc=org";
+    static final String BASE = "dc=example,dc=org";
 
     final ManualClock clock = standingAtNow();
     final ScriptedProvider provider = new ScriptedProvider();
@@ -50,12 +53,17 @@ final class AccessWorld implements AutoCloseable {
     final SmtpSink relay = new SmtpSink(0);
     final WebhookServer webhook = new WebhookServer((_, _) -> 204).start();
     final ClientAuthority authority = new ClientAuthority("CN=Company", clock.instant());
-    final InMemoryDirectoryServer ldap = directory();
+    final int ldapPort = ReservedPort.next();
+    final InMemoryDirectoryServer ldap = directory(ldapPort);
     final ServedApi api;
-    private final String root;
+    final String root;
     private final Deque<AutoCloseable> clients = new ConcurrentLinkedDeque<>();
 
     AccessWorld(Path data) throws Exception {
+        this(data, Map.of());
+    }
+
+    AccessWorld(Path data, Map<String, Object> more) throws Exception {
         String secret =
                 Files.writeString(data.resolve("secret"), ScriptedProvider.SECRET).toString();
         Map<String, Object> keys = new HashMap<>();
@@ -84,6 +92,7 @@ final class AccessWorld implements AutoCloseable {
         keys.put("culver.ldap.start-tls", false);
         keys.put("culver.ldap.base", BASE);
         keys.put("culver.ldap.groups-attribute", "memberOf");
+        keys.putAll(more);
         api = JmapUser.serve(data, keys, clock);
         root =
                 TextForms.format(
@@ -109,12 +118,12 @@ final class AccessWorld implements AutoCloseable {
         return clock;
     }
 
-    private static InMemoryDirectoryServer directory() throws LDAPException, LDIFException {
+    private static InMemoryDirectoryServer directory(int port) throws LDAPException, LDIFException {
         var config = new InMemoryDirectoryServerConfig(BASE);
         config.setSchema(null);
         config.setListenerConfigs(
                 InMemoryListenerConfig.createLDAPConfig(
-                        "ldap", InetAddress.getLoopbackAddress(), 0, null));
+                        "ldap", InetAddress.getLoopbackAddress(), port, null));
         var directory = new InMemoryDirectoryServer(config);
         directory.add("dn: " + BASE, "objectClass: domain");
         directory.startListening();
@@ -123,6 +132,11 @@ final class AccessWorld implements AutoCloseable {
 
     static String dn(String user) {
         return "uid=" + user + "," + BASE;
+    }
+
+    /** Replaces the values of an attribute in a user's entry. */
+    void modify(String user, String attribute, String... values) throws LDAPException {
+        ldap.modify(dn(user), new Modification(ModificationType.REPLACE, attribute, values));
     }
 
     /** An end of sessions also ends the logins of the same millisecond. */

@@ -41,6 +41,9 @@ class EndOfAccessTest {
      */
     private static final Duration PATIENCE = Duration.ofMinutes(1);
 
+    /** The ends of this time show that all sessions were renewed. Later, idle logins expire. */
+    private static final Duration RENEWED = Duration.ofMinutes(10);
+
     private record Cell(Way way, Ending ending, Probe probe) {}
 
     private record Column(Ending ending, List<Holder> holders, List<Cell> cells) {}
@@ -78,10 +81,15 @@ class EndOfAccessTest {
                         it -> promise.apply(it).equals(Optional.of(time)),
                         false,
                         "still works after " + time);
+                if (time.equals(RENEWED)) {
+                    expect(
+                            columns,
+                            it -> promise.apply(it).isEmpty(),
+                            true,
+                            "has ended, but should stay");
+                }
             }
-            // Last, as the ends of the longest time have shown that all sessions were renewed
-            // since.
-            expect(columns, it -> promise.apply(it).isEmpty(), true, "has ended, but should stay");
+            assertTrue(timesOf(columns, promise).contains(RENEWED));
         }
         assertEquals(
                 "", wrong.stream().sorted().collect(Collectors.joining("\n")), AccessTable.PAGE);

@@ -6,6 +6,7 @@ import com.unboundid.ldap.sdk.ModificationType;
 import io.culver.accounts.directory.AccessChange;
 import io.culver.accounts.standing.Standing;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -17,6 +18,8 @@ enum Ending {
     OWN_PASSWORD("Change"),
     PASSWORD_RESET("Reset"),
     LOCK_OUT("Lock-out"),
+    LDAP_PASSWORD("LDAP change"),
+    UNSEEN_PASSWORD("Unseen"),
     LDAP_REMOVAL("LDAP"),
     GROUP_REMOVAL("Group"),
     LDAP_GROUP_REMOVAL("LDAP group"),
@@ -52,7 +55,8 @@ enum Ending {
     }
 
     boolean needsLdap() {
-        return this == LDAP_REMOVAL || this == LDAP_GROUP_REMOVAL;
+        return Set.of(LDAP_PASSWORD, UNSEEN_PASSWORD, LDAP_REMOVAL, LDAP_GROUP_REMOVAL)
+                .contains(this);
     }
 
     void happenTo(Holder it) throws LDAPException {
@@ -67,6 +71,13 @@ enum Ending {
                 it.presentPassword = Holder.NEW_PASSWORD;
             }
             case LOCK_OUT -> lockOut(it);
+            case LDAP_PASSWORD, UNSEEN_PASSWORD -> {
+                world.modify(it.name, "userPassword", Holder.NEW_PASSWORD);
+                if (this == LDAP_PASSWORD) {
+                    world.modify(it.name, "pwdChangedTime", "20210101000000Z");
+                }
+                it.presentPassword = Holder.NEW_PASSWORD;
+            }
             case LDAP_REMOVAL -> world.ldap.delete(AccessWorld.dn(it.name));
             case GROUP_REMOVAL -> world.run("group remove", "group", it.group, "user", it.name);
             case LDAP_GROUP_REMOVAL ->

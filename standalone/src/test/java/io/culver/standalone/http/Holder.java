@@ -57,6 +57,7 @@ final class Holder {
                     "objectClass: person",
                     "uid: " + name,
                     "userPassword: " + PASSWORD,
+                    "pwdChangedTime: 20200101000000Z",
                     "memberOf: cn=" + group);
             world.run("account add", "account", name, "hash", "*");
             world.imap(name, PASSWORD).close(); // which reads the groups

@@ -168,36 +168,59 @@ public final class LdapPasswords
     public Set<IdentitySources.Entry> entries(Set<LoginName> names) {
         try {
             List<Filter> ways = new ArrayList<>();
-            Filter anyUser =
-                    Filter.create(config.filter().replace(USER, "*").replaceAll("\\*+", "*"));
             for (LoginName name :
                     names.stream().flatMap(it -> config.forms().of(it).stream()).toList()) {
                 ways.add(
                         Filter.createANDFilter(
                                 Filter.createEqualityFilter(config.nameAttribute(), name.value()),
-                                Filter.createORFilter(filter(name), anyUser)));
+                                Filter.createORFilter(filter(name), anyUser())));
             }
-            var request =
-                    new SearchRequest(
-                            config.base(),
-                            SearchScope.SUB,
-                            Filter.createORFilter(ways),
-                            attributes(config.nameAttribute(), config.groupsAttribute()));
-            request.setTimeLimitSeconds((int) LdapConnections.PATIENCE.toSeconds());
-            List<SearchResultEntry> found =
-                    Objects.requireNonNull(searches.search(request).getSearchEntries());
-            outage.end();
-            return found.stream()
-                    .map(it -> new IdentitySources.Entry(id(it).orElse(""), groups(it)))
-                    .collect(Collectors.toSet());
+            return entries(Filter.createORFilter(ways));
         } catch (LDAPException e) {
             throw unavailable(e);
         }
     }
 
+    @Override
+    public Set<IdentitySources.Entry> renamedEntries(Set<String> ids) {
+        List<Filter> ways = new ArrayList<>();
+        for (String attribute : config.idAttributes()) {
+            ids.forEach(it ->
+                    ways.add(Filter.createEqualityFilter(attribute, HexFormat.of().parseHex(it))));
+        }
+        if (!config.addsAccounts() || ways.isEmpty()) {
+            return Set.of();
+        }
+        try {
+            // An entry whose name was removed has lost its mail.
+            Filter hasName = Filter.createPresenceFilter(config.nameAttribute());
+            return entries(Filter.createANDFilter(Filter.createORFilter(ways), hasName, anyUser()));
+        } catch (LDAPException e) {
+            throw unavailable(e);
+        }
+    }
+
+    private Filter anyUser() throws LDAPException {
+        return Filter.create(config.filter().replace(USER, "*").replaceAll("\\*+", "*"));
+    }
+
+    private Set<IdentitySources.Entry> entries(Filter filter) throws LDAPException {
+        var request = new SearchRequest(config.base(), SearchScope.SUB, filter, attributes());
+        request.setTimeLimitSeconds((int) LdapConnections.PATIENCE.toSeconds());
+        List<SearchResultEntry> found =
+                Objects.requireNonNull(searches.search(request).getSearchEntries());
+        outage.end();
+        return found.stream()
+                .map(it ->
+                        new IdentitySources.Entry(
+                                id(it).orElse(""), groups(it), PasswordTimes.in(it)))
+                .collect(Collectors.toSet());
+    }
+
     private ExternalUser user(SearchResultEntry entry) {
         return new ExternalUser(
                         login(entry), config.addsAccounts(), Optional.empty(), groups(entry))
+                .withPasswordOf(PasswordTimes.in(entry))
                 .withEntry(
                         config.idAttributes().isEmpty()
                                 ? Optional.empty()
@@ -221,6 +244,11 @@ public final class LdapPasswords
     @Override
     public List<SickNeighbour> slowServers() {
         return slowCalls.servers();
+    }
+
+    /** As {@link Outage#reportTo}. */
+    public void reportOutagesTo(Consumer<Exception> taker) {
+        outage.reportTo(taker);
     }
 
     private MailException unavailable(LDAPException cause) {
@@ -250,7 +278,7 @@ public final class LdapPasswords
                         (int) LdapConnections.PATIENCE.toSeconds(),
                         false,
                         filter(user),
-                        attributes(config.nameAttribute(), config.groupsAttribute()));
+                        attributes());
         try {
             List<SearchResultEntry> found = searches.search(request).getSearchEntries();
             return found == null ? Optional.empty() : found.stream().findFirst();
@@ -262,8 +290,12 @@ public final class LdapPasswords
         }
     }
 
-    private String[] attributes(String... besideIds) {
-        return Stream.concat(Stream.of(besideIds), config.idAttributes().stream())
+    private String[] attributes() {
+        return Stream.of(
+                        List.of(config.nameAttribute(), config.groupsAttribute()),
+                        config.idAttributes(),
+                        PasswordTimes.ATTRIBUTES)
+                .flatMap(List::stream)
                 .filter(it -> !it.isEmpty())
                 .toArray(String[]::new);
     }

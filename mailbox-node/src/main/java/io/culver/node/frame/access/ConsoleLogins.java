@@ -7,6 +7,7 @@ import io.culver.accounts.store.GrantRecords;
 import io.culver.accounts.store.Registry;
 import io.culver.accounts.store.SessionEnd;
 import io.culver.model.AccountId;
+import io.culver.model.LoginName;
 import io.culver.model.MailException;
 import io.culver.model.Secret;
 import io.culver.model.login.Identity;
@@ -156,7 +157,11 @@ public final class ConsoleLogins {
                 .toList();
     }
 
+    /** LDAP records no end of sessions for a new password, so the login notes the present one. */
     Secret beginByLink(AccountId account, Caller user, LoginLinks.Link link) {
+        LoginName name = user.name().orElseThrow();
+        PresentCredentials.Found present = credentials.find(account, name);
+        Optional<LoginBasis> basis = present.ldapPassword().map(_ -> present.ofPassword(name));
         return begin(
                 account.toString(),
                 user,
@@ -164,7 +169,7 @@ public final class ConsoleLogins {
                 link.made(),
                 Optional.empty(),
                 Optional.of(link.maker()),
-                Optional.empty());
+                basis);
     }
 
     Secret beginByPassword(AcceptedLogin login, Caller user, Instant began, Way way) {

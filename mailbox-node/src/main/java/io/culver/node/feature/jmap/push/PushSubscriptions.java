@@ -1,6 +1,7 @@
 package io.culver.node.feature.jmap.push;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.culver.accounts.session.PresentCredentials;
 import io.culver.accounts.store.SessionEnd;
 import io.culver.mailbox.owner.AccountOwner;
 import io.culver.model.AccountId;
@@ -138,13 +139,33 @@ public final class PushSubscriptions {
         }
         List<StoredPush> verified =
                 unexpired(account).stream().filter(StoredPush::isVerified).toList();
-        boolean isLockedOut =
+        Optional<PresentCredentials.Found> present =
                 verified.stream()
                         .flatMap(it -> it.user().stream())
                         .findFirst()
-                        .filter(name -> !environment.credentials().find(account, name).mayLogIn())
-                        .isPresent();
-        return isLockedOut ? List.of() : verified;
+                        .map(name -> environment.credentials().find(account, name));
+        if (present.isEmpty()) {
+            return verified;
+        }
+        Predicate<StoredPush> hasEnded =
+                it -> it.ldapPassword().filter(present.get()::hasReplaced).isPresent();
+        if (verified.stream().anyMatch(hasEnded)) {
+            remove(account, hasEnded);
+        }
+        return present.get().mayLogIn()
+                ? verified.stream().filter(hasEnded.negate()).toList()
+                : List.of();
+    }
+
+    /** Asks LDAP now: a client subscribes just after it has got a new password. */
+    private Optional<String> ldapPassword(Identity login) {
+        PresentCredentials credentials = environment.credentials();
+        if (!login.credential().equals(Identity.PASSWORD)
+                || !credentials.standings().followDirectory()) {
+            return Optional.empty();
+        }
+        credentials.standings().leavers().forget(login.account());
+        return credentials.find(login.account(), login.user()).ldapPassword();
     }
 
     /** Stores the account's login name in its subscriptions, and returns them. */
@@ -205,7 +226,13 @@ public final class PushSubscriptions {
         String code = randomHex();
         var push =
                 new StoredPush(
-                        terms, target, login.credential(), code, contact(login), Optional.empty());
+                        terms,
+                        target,
+                        login.credential(),
+                        code,
+                        contact(login),
+                        Optional.empty(),
+                        ldapPassword(login));
         change(login.account(), row -> addWithinLimits(row, push));
         verifications.begin(login.account(), push);
         return terms;

@@ -11,6 +11,7 @@ import java.util.Optional;
  * @param code that the client must send back
  * @param contact for the operator of the push service
  * @param user the login name, as the directory cannot be searched by id
+ * @param ldapPassword its mark, if that password has created it
  */
 public record StoredPush(
         PushSubscription terms,
@@ -18,7 +19,8 @@ public record StoredPush(
         String credential,
         String code,
         String contact,
-        Optional<LoginName> user) {
+        Optional<LoginName> user,
+        Optional<String> ldapPassword) {
     String id() {
         return terms.id();
     }
@@ -28,6 +30,7 @@ public record StoredPush(
     }
 
     StoredPush with(PushSubscription other, LoginName by) {
-        return new StoredPush(other, target, credential, code, contact, Optional.of(by));
+        return new StoredPush(
+                other, target, credential, code, contact, Optional.of(by), ldapPassword);
     }
 }

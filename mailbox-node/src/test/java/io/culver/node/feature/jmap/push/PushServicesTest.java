@@ -63,6 +63,7 @@ class PushServicesTest extends PushFixture {
                                 "",
                                 "",
                                 "mailto:postmaster@localhost",
+                                Optional.empty(),
                                 Optional.empty()));
     }
 
