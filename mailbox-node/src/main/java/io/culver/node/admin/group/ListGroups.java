@@ -40,7 +40,8 @@ public record ListGroups(
     /**
      * Either groups or users, in the order of their names.
      *
-     * @param abandoned groups without users, whose next users get their shares or addresses
+     * @param abandoned groups with shares or addresses whose users are all gone; one is also among
+     *     {@code groups} while it lists such users
      * @param hiddenUsers how many users of the group are outside the caller's domains
      */
     public record Page(
@@ -101,6 +102,9 @@ public record ListGroups(
             GroupName it = all.next();
             if (on.accounts().groups().isListed(it)) {
                 listed.add(it);
+                if (on.topic().forgotten().isAbandoned(it)) {
+                    abandoned.add(it);
+                }
             } else if (on.topic().erasure().isAbandoned(it)) {
                 abandoned.add(it);
             }
@@ -144,7 +148,10 @@ public record ListGroups(
                             + page.hiddenUsers());
         }
         for (GroupName it : page.abandoned()) {
-            out.note(it + " has no users, but keeps shares or addresses until 'group delete'");
+            String users = page.groups().contains(it) ? "only users who are gone" : "no users";
+            out.note(
+                    "%s has %s, but keeps shares or addresses until 'group delete'"
+                            .formatted(it, users));
         }
     }
 }
