@@ -92,6 +92,10 @@ public final class ChangedDefaults {
             notes.add(
                     "users of LDAP have only its groups, also before their next login; enter there those that you gave by 'group add'");
         }
+        if (!settings.ldap().servers().isEmpty()) {
+            notes.add(
+                    "'account password' refuses users of LDAP; change their passwords there, or add --leave-ldap");
+        }
         return notes;
     }
 }

@@ -36,7 +36,10 @@ class ChangedDefaultsTest {
                         "memberOf",
                         DOCUMENTS,
                         false);
-        assertNames("group add", ChangedDefaults.of(ldap, false, PLENTY));
+        List<String> notes = ChangedDefaults.of(ldap, false, PLENTY);
+        assertEquals(2, notes.size());
+        assertNames("group add", notes.subList(0, 1));
+        assertNames("--leave-ldap", notes.subList(1, 2));
     }
 
     @Test

@@ -17,13 +17,15 @@ final class NewPasswords implements FileRun.Step {
     private final Call<PasswordTopic> on;
     private final long done;
     private final boolean keepsCredentials;
+    private final boolean leavesLdap;
     private final AtomicLong changed = new AtomicLong();
 
     /**
      * @param done lines that an earlier attempt has worked on; their users may have chosen new
      *     passwords since
      */
-    NewPasswords(Call<PasswordTopic> on, long done, boolean keepsCredentials) {
+    NewPasswords(Call<PasswordTopic> on, long done, boolean keepsCredentials, boolean leavesLdap) {
+        this.leavesLdap = leavesLdap;
         this.keepsCredentials = keepsCredentials;
         this.on = on;
         this.done = done;
@@ -42,6 +44,9 @@ final class NewPasswords implements FileRun.Step {
         if (on.caller().owns(id)) {
             throw new MailException(
                     MailError.PERMISSION_DENIED, "your own password cannot be set by a file");
+        }
+        if (!leavesLdap) {
+            on.topic().requireOutsideLdap(user, account.credential());
         }
         if (line <= done) {
             Passwords.check(HashSchemes.unwrap(account.credential()));

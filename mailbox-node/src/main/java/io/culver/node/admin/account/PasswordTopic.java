@@ -4,7 +4,11 @@ import io.culver.accounts.AccountService;
 import io.culver.accounts.directory.NameForms;
 import io.culver.accounts.password.Passwords;
 import io.culver.accounts.source.Leavers;
+import io.culver.accounts.store.DirectoryEntry;
 import io.culver.mailbox.MailboxService;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
+import io.culver.model.NewAccount;
 import io.culver.node.frame.access.Access;
 import io.culver.node.frame.access.AccessTopic;
 import io.culver.node.frame.access.ConsoleLogins;
@@ -55,5 +59,14 @@ public record PasswordTopic(
                 access.trail(),
                 files,
                 core.threads());
+    }
+
+    /** A password in Culver takes precedence over LDAP, and would outlast the user's end there. */
+    void requireOutsideLdap(DirectoryEntry user, NewAccount.Credential next) {
+        if (!next.equals(new NewAccount.Credential.Hash("*")) && leavers.mayKnow(user)) {
+            throw new MailException(
+                    MailError.CANNOT,
+                    "LDAP decides about this account: change the password there. A password in Culver would outlast the user's removal from LDAP; if you want that, add --leave-ldap");
+        }
     }
 }

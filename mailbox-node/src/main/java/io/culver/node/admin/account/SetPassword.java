@@ -59,7 +59,12 @@ public record SetPassword(
                         option = "--keep-credentials",
                         text =
                                 "Revokes nothing. Use it only if nobody else has had the old password.")
-                boolean keepCredentials)
+                boolean keepCredentials,
+        @Argument(
+                        option = "--leave-ldap",
+                        text =
+                                "Gives a user of LDAP a password in Culver. Removing them from LDAP then no longer ends their access.")
+                boolean leaveLdap)
         implements Warns,
                 Operation.WithProgress<PasswordTopic, SetPassword.Changed>,
                 AsksForPassword {
@@ -97,6 +102,7 @@ public record SetPassword(
                 Optional.empty(),
                 false,
                 Optional.empty(),
+                false,
                 false);
     }
 
@@ -115,6 +121,7 @@ public record SetPassword(
                 Optional.empty(),
                 false,
                 Optional.of(whole),
+                false,
                 false);
     }
 
@@ -153,7 +160,7 @@ public record SetPassword(
                         .flatMap(Changed::file)
                         .map(FileOutcome::done)
                         .orElse(0L);
-        var passwords = new NewPasswords(on, done, keepCredentials);
+        var passwords = new NewPasswords(on, done, keepCredentials, leaveLdap);
         Function<FileOutcome, Changed> result =
                 it -> new Changed(passwords.changed(), Optional.of(it), Optional.empty());
         return result.apply(
@@ -167,7 +174,11 @@ public record SetPassword(
 
     private Changed changeOne(Call<PasswordTopic> on, DirectoryEntry entry) {
         Optional<Integer> revoked = Optional.empty();
-        if (on.caller().owns(entry.account()) || presentPassword.isPresent()) {
+        boolean isChosen = on.caller().owns(entry.account()) || presentPassword.isPresent();
+        if (!isChosen && !leaveLdap) {
+            on.topic().requireOutsideLdap(entry, Selection.credential(password, hash, none));
+        }
+        if (isChosen) {
             // A panel may pass on what its user has typed, and then relies on the checks, too.
             ChosenPassword.check(on, entry, password, presentPassword).store();
         } else if (keepCredentials || none) {

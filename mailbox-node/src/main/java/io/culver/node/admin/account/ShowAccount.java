@@ -82,6 +82,7 @@ public record ShowAccount(
      *     cannot be read
      * @param shared whether it belongs to no user; false if the mail cannot be read
      * @param suspended whether its domain is
+     * @param overridesLdap whether it is linked to an LDAP entry, but has a password in Culver
      * @param standardStorage whether its limit of storage follows that of its domain or the server
      */
     public record Shown(
@@ -102,7 +103,8 @@ public record ShowAccount(
             boolean suspended,
             Optional<String> person,
             Optional<Unfinished> unfinished,
-            boolean missingInLdap) {
+            boolean missingInLdap,
+            boolean overridesLdap) {
         private Optional<AccountQuota> quota() {
             return storage.map(
                     it -> new AccountQuota(it, messages.orElseThrow(), mailboxes.orElseThrow()));
@@ -137,7 +139,8 @@ public record ShowAccount(
                 on.topic().suspended().containsDomainOf(entry.login()),
                 on.topic().people().nameOf(id),
                 unfinished,
-                !entry.hasPassword() && on.topic().leavers().wasRefused(id));
+                !entry.hasPassword() && on.topic().leavers().wasRefused(id),
+                on.topic().leavers().isOverriddenBy(entry));
     }
 
     /** Only the operator's call reads all intents: panels ask for unknown names all the time. */
@@ -221,6 +224,9 @@ public record ShowAccount(
         if (it.missingInLdap()) {
             out.line("ldap: its entry was missing or replaced at the last check");
         }
+        if (it.overridesLdap()) {
+            out.line("ldap: not followed, as the account has a password in Culver");
+        }
         if (it.suspended()) {
             out.line("domain: suspended");
         }
@@ -241,6 +247,9 @@ public record ShowAccount(
         it.unfinished().ifPresent(rest -> fields.put("unfinished", rest.operation()));
         if (it.missingInLdap()) {
             fields.put("missing_in_ldap", true);
+        }
+        if (it.overridesLdap()) {
+            fields.put("overrides_ldap", true);
         }
         if (it.suspended()) {
             fields.put("suspended", true);

@@ -63,6 +63,7 @@ class AccountRightsTest {
                 Optional.empty(),
                 false,
                 Optional.empty(),
+                false,
                 false);
     }
 
@@ -228,6 +229,7 @@ class AccountRightsTest {
                         Optional.empty(),
                         true,
                         Optional.of(TestNode.PASSWORD),
+                        false,
                         false);
 
         assertFails(MailError.INVALID, () -> user.run(SetPassword.of(ada, NEW)));

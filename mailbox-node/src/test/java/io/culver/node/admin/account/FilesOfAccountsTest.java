@@ -251,6 +251,7 @@ class FilesOfAccountsTest {
                         Optional.empty(),
                         false,
                         Optional.empty(),
+                        false,
                         false);
         assertEquals(2, node.run(passwords).changed());
         assertFails(
