@@ -84,6 +84,13 @@ public final class Pauses {
         return AccountPause.of(standing, owners.owner(user.account()).currentOutline());
     }
 
+    /** Whether LDAP decides about this account, and has just failed to respond. */
+    public boolean lacksAnswerOn(DirectoryEntry user) {
+        return !user.isDisabled()
+                && standings.leavers().concerns(user)
+                && standings.leavers().isAway();
+    }
+
     /** For the calls of guests: usually reads nothing. */
     public AccountPause ofShares(AccountId account, AccountState state) {
         if (state.isSharedAccount() || state.aclEntries() == 0) {
@@ -93,24 +100,29 @@ public final class Pauses {
         if (last == null
                 || last.period != Confirmations.period(state)
                 || !clock.instant().isBefore(last.expires)) {
-            last = read(account, state);
+            last = read(account, state, Optional.ofNullable(last).flatMap(Known::entry));
             known.put(account, last);
         }
         return AccountPause.of(last.entry.map(standings::of).orElse(last.otherwise), state);
     }
 
     /** Guests find an account under its present name, so their records have it. */
-    private Known read(AccountId account, AccountState state) {
-        Optional<LoginName> name =
-                state.acls()
-                        .flatMap(it -> it.entries().stream())
-                        .filter(it -> !it.isNegative())
-                        .map(it -> SharingRecords.user(it.identifier()))
-                        .distinct()
-                        .flatMap(it -> sharing.find(it, account).stream())
-                        .map(SharingRecords.Owner::login)
-                        .findFirst();
-        Optional<DirectoryEntry> entry = entry(account, name);
+    private Optional<LoginName> nameForGuests(AccountId account, AccountState state) {
+        return state.acls()
+                .flatMap(it -> it.entries().stream())
+                .filter(it -> !it.isNegative())
+                .map(it -> SharingRecords.user(it.identifier()))
+                .distinct()
+                .flatMap(it -> sharing.find(it, account).stream())
+                .map(SharingRecords.Owner::login)
+                .findFirst();
+    }
+
+    /** One read while the account keeps the name of its last entry. */
+    private Known read(AccountId account, AccountState state, Optional<DirectoryEntry> last) {
+        Optional<DirectoryEntry> entry =
+                last.flatMap(it -> entry(account, Optional.of(it.login())))
+                        .or(() -> entry(account, nameForGuests(account, state)));
         boolean isEnabled = entry.filter(it -> !it.isDisabled()).isPresent();
         return new Known(
                 Confirmations.period(state),

@@ -72,6 +72,12 @@ final class PausedAccountsCommand implements Callable<Integer> {
                 page.accounts().forEach(it -> print(client, ldap, it.account()));
                 after = page.next();
             } while (after.isPresent());
+            ldap.failure()
+                    .ifPresent(it ->
+                            noteGap(
+                                    "LDAP could not be asked ("
+                                            + it
+                                            + "); users who have left it are listed only if Culver has noticed that before"));
         }
         return isComplete ? 0 : 1;
     }
@@ -92,6 +98,11 @@ final class PausedAccountsCommand implements Callable<Integer> {
     private void print(AdministrationClient client, LdapEntries ldap, LoginName account) {
         try {
             ShowAccount.Shown shown = client.run(new ShowAccount(account));
+            if (shown.overridesLdap() && !shown.disabled() && ldap.lacks(namesOf(shown))) {
+                note(
+                        account
+                                + " is not in LDAP any more, but has a password in Culver, so nothing is paused; disable it, or keep it by 'account relink'");
+            }
             if (shown.shared() || !(shown.disabled() || hasLeft(shown, ldap))) {
                 return;
             }
@@ -107,17 +118,20 @@ final class PausedAccountsCommand implements Callable<Integer> {
                 throw failure;
             }
             if (failure.error() != MailError.NO_SUCH_ACCOUNT) {
-                isComplete = false;
-                note(account + " was not checked: " + failure.getMessage());
+                noteGap(account + " was not checked: " + failure.getMessage());
             }
         }
     }
 
     /** The server knows only of those who have tried to log in since they left. */
     private static boolean hasLeft(ShowAccount.Shown user, LdapEntries ldap) {
+        return !user.hasPassword() && (user.missingInLdap() || ldap.lacks(namesOf(user)));
+    }
+
+    private static Set<LoginName> namesOf(ShowAccount.Shown user) {
         Set<LoginName> names = new HashSet<>(user.aliases());
         names.add(user.account());
-        return !user.hasPassword() && (user.missingInLdap() || ldap.lacks(names));
+        return names;
     }
 
     private static ConfirmAccount.Paused paused(AdministrationClient client, LoginName account) {
@@ -132,7 +146,8 @@ final class PausedAccountsCommand implements Callable<Integer> {
                     new PausedFilters(scripts(client, account), _ -> true),
                     shares(client, account),
                     client.run(new ListShares(account, Optional.empty(), Optional.empty()))
-                            .senders());
+                            .senders(),
+                    false);
         }
     }
 
@@ -154,6 +169,11 @@ final class PausedAccountsCommand implements Callable<Integer> {
                 .filter(it -> !it.negative())
                 .map(Share::mailbox)
                 .toList();
+    }
+
+    private void noteGap(String text) {
+        isComplete = false;
+        note(text);
     }
 
     private void note(String text) {

@@ -37,6 +37,9 @@ public record ConfirmAccount(
         @Argument(option = "--preview", text = "Shows what is paused, and changes nothing.")
                 boolean preview)
         implements Operation<SieveTopic, ConfirmAccount.Paused> {
+    private static final String AWAY =
+            "LDAP could not be asked, so its last answer about the user counts";
+
     /** What can be confirmed by itself. */
     public enum Part {
         FILTERS,
@@ -52,21 +55,28 @@ public record ConfirmAccount(
      * @param rejections whether a script that rejects mail is
      * @param shares the mailboxes with paused shares
      * @param senders the users whose right to send as the account is paused; it counts as a share
+     * @param ldapAway whether LDAP could not be asked about the user, so that its last answer
+     *     counted
      */
     public record Paused(
             List<String> forwards,
             boolean replies,
             boolean rejections,
             List<MailboxName> shares,
-            List<LoginName> senders) {
+            List<LoginName> senders,
+            boolean ldapAway) {
         public static Paused of(
-                PausedFilters filters, List<MailboxName> shares, List<LoginName> senders) {
+                PausedFilters filters,
+                List<MailboxName> shares,
+                List<LoginName> senders,
+                boolean ldapAway) {
             return new Paused(
                     filters.forwards().stream().limit(FilterLimits.RULES).toList(),
                     filters.replies(),
                     filters.rejects(),
                     shares.stream().distinct().toList(),
-                    senders);
+                    senders,
+                    ldapAway);
         }
 
         /** For people; empty if nothing is paused. */
@@ -107,15 +117,18 @@ public record ConfirmAccount(
                         ? on.topic().delegates().others(user.account(), pause)
                         : List.of();
         senders.forEach(it -> all.add(UnpausedDelegates.rightOf(it.account())));
+        boolean isAway = on.topic().pauses().lacksAnswerOn(user);
         if (!preview && !on.topic().pauses().confirm(user, all)) {
             throw new MailException(
                     MailError.CANNOT,
-                    "nothing is paused: the account is in use, or is marked as shared");
+                    "nothing is paused: "
+                            + (isAway ? AWAY : "the account is in use, or is marked as shared"));
         }
         return Paused.of(
                 filters,
                 shares.stream().map(it -> it.mailbox().name()).toList(),
-                senders.stream().map(DirectoryEntry::login).toList());
+                senders.stream().map(DirectoryEntry::login).toList(),
+                isAway);
     }
 
     private boolean takes(Part part) {
@@ -127,6 +140,9 @@ public record ConfirmAccount(
         paused.phrases().forEach(it -> out.line("%s: %s", preview ? "paused" : "confirmed", it));
         if (paused.phrases().isEmpty()) {
             out.line("nothing is paused");
+        }
+        if (paused.ldapAway()) {
+            out.note(AWAY);
         }
     }
 }
