@@ -17,9 +17,11 @@
 @template.part.page(v, title = "groups.title", lead = group.map(it -> t.say("groups.users", it)).orElse(t.say("groups.lead")), content = @`
     <div class="card">
         <ul class="list-group list-group-flush">
-            @for(var it : page.groups())<li class="list-group-item"><a href="${Link.to("/groups", "group", it)}">${t.name(it)}</a></li>@endfor
+            @for(var it : page.groups())
+                @if(!page.abandoned().contains(it))<li class="list-group-item"><a href="${Link.to("/groups", "group", it)}">${t.name(it)}</a></li>@endif
+            @endfor
             @for(var it : page.abandoned())
-                <li class="list-group-item"><a href="${Link.to("/groups", "group", it)}">${t.name(it)}</a>: ${t.say("groups.empty")}</li>
+                <li class="list-group-item"><a href="${Link.to("/groups", "group", it)}">${t.name(it)}</a>: ${t.say(page.groups().contains(it) ? "groups.gone" : "groups.empty")}</li>
             @endfor
             @for(var it : page.users())
                 @template.part.removable(v, t.name(it), Link.to("/groups/remove", "group", group, "removed", it), it.value(), v.administers(RemoveFromGroup.class))

@@ -6,6 +6,7 @@
 @import io.culver.node.admin.mailbox.ChangeSender
 @import io.culver.node.admin.mailbox.ListShares
 @import io.culver.node.admin.mailbox.ShareMailbox
+@import io.culver.node.admin.sieve.ConfirmAccount
 @import java.util.List
 @param Visit v
 @param Words t
@@ -16,14 +17,23 @@
 @template.part.page(v, title = "sharing.title", content = @`
     @template.part.card(v, "sharing.given", content = @`
         <ul class="list-group list-group-flush">
+            @if(shares.paused().isPresent() || !shares.pausedShares().isEmpty() || !shares.pausedSenders().isEmpty())
+                <li class="list-group-item list-group-item-warning entry">
+                    <div>${t.text("sharing.paused.lead")}</div>
+                    @if(v.administers(ConfirmAccount.class))
+                        @template.part.button(v, v.action("/sharing/confirm"), "sharing.confirm", null, "primary")
+                    @endif
+                </li>
+            @endif
             @for(var it : shares.senders())
-                @template.part.removable(v, t.say("sharing.sender", it),
+                @template.part.removable(v, t.say(shares.pausedSenders().contains(it) ? "sharing.sender.paused" : "sharing.sender", it),
                     v.action("/sharing/remove-sender", "sender", it), it.value(), v.may(ChangeSender.class))
             @endfor
             @for(var it : shares.given())
                 <li class="list-group-item entry">
                     <div>
                         ${t.say(it.negative() ? "sharing.not-with" : "sharing.with", it.mailbox(), sentences.grantee(it.user(), it.group()))}
+                        @if(shares.pausedShares().contains(it))<div class="text-warning-emphasis">${t.text("sharing.paused")}</div>@endif
                         @if(it.nameHasNewHolder())<div class="text-danger-emphasis">${t.text("sharing.new-holder")}</div>@endif
                         <div class="details">@template.part.rights(v, it.rights())</div>
                     </div>

@@ -6,10 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.standalone.server.LookupClient;
+import io.culver.testkit.imap.ImapClient;
 import java.io.IOException;
 import java.net.http.HttpRequest;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -199,5 +202,88 @@ class OwnedRightsTest extends SendingFixture {
         assertEquals(
                 JmapUser.json("{required: true, codes: true, recoveryCodes: 0}"),
                 as("second-factor show", "account", ada.name()));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"delete, false", "delete, true", "rename, false", "rename, true"})
+    void aNewcomerGetsNoRightOfALeaverWithTheirName(String end, boolean isSupport) {
+        String domain = end + isSupport + ".example";
+        String name = addNamed("desk@" + domain).name();
+        String user = addNamed("user@" + domain).name();
+        if (isSupport) {
+            as("support add", "domain", domain, "account", name);
+        } else {
+            var _ = api.administrator(name, false, false, domain);
+        }
+        as("account acts-for-others", "account", name, "setting", "on");
+        assertEquals(List.of(true, true), rightsOver(user, name));
+
+        if (end.equals("delete")) {
+            as("account delete", "account", name);
+        } else {
+            as("account rename", "account", name, "newName", "left@" + domain);
+        }
+        addNamed(name);
+
+        assertEquals(List.of(false, false), rightsOver(user, name));
+        assertFalse(
+                JmapUser.texts(as("support list", "domain", domain).path("names")).contains(name));
+    }
+
+    /** Whether somebody can look a user up, and open their mail as a master user. */
+    private List<Boolean> rightsOver(String user, String name) {
+        String token = api.logIn(name, ServedApi.PASSWORD);
+        try (var client =
+                ImapClient.connect(api.server.frontend().orElseThrow().address().orElseThrow())) {
+            client.read();
+            String plain = LoginWays.encode(user + "\0" + name + "\0" + ServedApi.PASSWORD);
+            return List.of(
+                    api.call(token, "account show", "account", user).status() == 200,
+                    client.command("AUTHENTICATE PLAIN " + plain).isOk());
+        }
+    }
+
+    @Test
+    void aLockOutEndsTheSupportThatAnAdministratorOfADomainHasAppointed() {
+        String domain = "appointed.example";
+        String boss = addNamed("boss@" + domain).name();
+        String accomplice = addNamed("accomplice@" + domain).name();
+        String desk = addNamed("desk@" + domain).name();
+        String token = api.administrator(boss, false, false, domain);
+        api.call(token, "support add", "domain", domain, "account", accomplice).ok();
+        as("support add", "domain", domain, "account", desk);
+
+        Browser browser = Browser.of(api, boss);
+        ServedApi.Answer page = browser.get("/safety/lock-out/access");
+        assertFalse(page.body().contains(desk));
+        Browser.assertSays(
+                browser.post("/safety/lock-out", "ticked", Browser.box(page, accomplice)),
+                "sessions have ended");
+
+        assertEquals(
+                List.of(desk), JmapUser.texts(as("support list", "domain", domain).path("names")));
+    }
+
+    @Test
+    void theSharingPageMarksPausedSharesAndConfirmsThem() {
+        String before = JmapUser.add(api, root).name();
+        String after = JmapUser.add(api, root).name();
+        String owner = ada.name();
+        as("mailbox share", "account", owner, "mailbox", "INBOX", "with", before, "rights", "lr");
+        as("mailbox sender", "account", owner, "user", before);
+        var browser = new Browser(api);
+        browser.post("/login/token", "token", root);
+        assertFalse(browser.get("/sharing", "account", owner).body().contains("paused"));
+        as("account disable", "account", owner);
+        as("mailbox share", "account", owner, "mailbox", "INBOX", "with", after, "rights", "lr");
+
+        ServedApi.Answer page = browser.get("/sharing", "account", owner);
+        Browser.assertSays(
+                page, before + " This share is paused", "The right of " + before + " to send");
+        assertFalse(Browser.text(page.body()).contains(after + " This share is paused"));
+
+        ServedApi.Answer confirmed = browser.post(Browser.form(page, "Let them work again"));
+        Browser.assertSays(confirmed, "Saved", before + " may send");
+        assertFalse(confirmed.body().contains("paused"));
     }
 }

@@ -7,7 +7,9 @@ import io.culver.node.admin.account.ShowAccount;
 import io.culver.node.feature.webhook.ListReceivers;
 import io.culver.node.feature.webhook.RemoveReceiver;
 import io.culver.node.frame.access.ListAdministrators;
+import io.culver.node.frame.access.ListSupport;
 import io.culver.node.frame.access.RemoveAdministrator;
+import io.culver.node.frame.access.RemoveSupport;
 import io.culver.node.frame.api.Paged;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,6 +35,9 @@ final class Delegations {
                             page.administrators().stream()
                                     .filter(it -> it.maker().equals(maker))
                                     .forEach(it -> all.add(administrator(visit, it))));
+        } else if (visit.administers(ListSupport.class)) {
+            domains(visit, maker.orElseThrow())
+                    .forEach(it -> all.addAll(support(visit, it, maker.orElseThrow())));
         }
         if (visit.administers(ListReceivers.class)) {
             var first = new ListReceivers(Optional.empty(), Optional.of(Paged.MOST));
@@ -45,6 +50,27 @@ final class Delegations {
                                     .forEach(it -> all.add(webhook(visit, it))));
         }
         return all;
+    }
+
+    /** Those in which the account may have appointed support, as far as the caller has them. */
+    private static List<DomainName> domains(Visit visit, LoginName account) {
+        List<DomainName> own = visit.caller().orElseThrow().domains();
+        if (!own.isEmpty()) {
+            return own;
+        }
+        return DomainName.of(account).stream().toList();
+    }
+
+    private static List<Revocable> support(Visit visit, DomainName domain, LoginName maker) {
+        return visit.run(new ListSupport(domain)).appointed().stream()
+                .filter(it -> it.maker().equals(maker))
+                .map(it ->
+                        new Revocable(
+                                "support " + it.name(),
+                                visit.words().say("lock-out.support", it.name()),
+                                new RemoveSupport(domain, it.name().value()),
+                                visit.administers(RemoveSupport.class)))
+                .toList();
     }
 
     private static Revocable administrator(Visit visit, ListAdministrators.Listed it) {

@@ -13,6 +13,7 @@ import io.culver.node.admin.mailbox.ListMailboxes;
 import io.culver.node.admin.mailbox.ListShares;
 import io.culver.node.admin.mailbox.RightLetters;
 import io.culver.node.admin.mailbox.ShareMailbox;
+import io.culver.node.admin.sieve.ConfirmAccount;
 import io.culver.node.frame.api.Paged;
 import java.util.List;
 import java.util.Map;
@@ -49,6 +50,7 @@ public final class SharingPage {
                     Route.post("/sharing/sender", SharingPage::addSender, SharingPage::showSender),
                     Route.post("/sharing/add", SharingPage::add, SharingPage::show),
                     Route.post("/sharing/remove", SharingPage::remove, SharingPage::show),
+                    Route.post("/sharing/confirm", SharingPage::confirm, SharingPage::show),
                     Route.post(
                             "/sharing/remove-sender",
                             SharingPage::removeSender,
@@ -107,6 +109,13 @@ public final class SharingPage {
                                 rights,
                                 visit.form().proof()));
         return visit.done("/sharing", changed.warning().isPresent() ? "access-left" : "saved");
+    }
+
+    private static Response confirm(Visit visit) {
+        visit.run(
+                new ConfirmAccount(
+                        visit.account(), Optional.of(ConfirmAccount.Part.SHARES), false));
+        return visit.done("/sharing", "saved");
     }
 
     private static Response showSender(Visit visit) {

@@ -1,10 +1,12 @@
 package io.culver.node.admin.mailbox;
 
 import io.culver.accounts.directory.Groups;
+import io.culver.accounts.store.DirectoryEntry;
 import io.culver.accounts.store.SharingRecords;
 import io.culver.mailbox.domain.AccountState;
 import io.culver.mailbox.domain.MailboxState;
 import io.culver.mailbox.domain.Permissions;
+import io.culver.mailbox.standing.AccountPause;
 import io.culver.model.AccountId;
 import io.culver.model.Actor;
 import io.culver.model.ListedMailbox;
@@ -48,6 +50,8 @@ public record ListShares(
      *
      * @param senders who may send under the account's addresses; on the first page
      * @param paused how many of all given shares are paused, if any; on the first page
+     * @param pausedShares those of {@code given} that are paused
+     * @param pausedSenders the same of {@code senders}
      */
     public record Listed(
             List<Share> given,
@@ -55,7 +59,9 @@ public record ListShares(
             List<LoginName> senders,
             Optional<String> next,
             List<KeyedRight> keyed,
-            Optional<Long> paused) {}
+            Optional<Long> paused,
+            List<Share> pausedShares,
+            List<LoginName> pausedSenders) {}
 
     /** A mailbox of another account, with the rights that all entries together give. */
     public record Received(LoginName owner, MailboxName mailbox, RightLetters rights) {}
@@ -87,15 +93,28 @@ public record ListShares(
         }
         List<String> keys = page.keySet().stream().limit(size).toList();
         List<Record> entries = keys.stream().map(page::get).toList();
+        AccountPause pause = on.topic().pauses().of(own.account(), account, state);
+        List<Share> given = only(Share.class, entries);
         return new Listed(
-                only(Share.class, entries),
+                given,
                 only(Received.class, entries),
                 after.isEmpty() ? on.topic().delegates().given(own.account()) : List.of(),
                 page.size() > size ? Optional.of(keys.getLast()) : Optional.empty(),
                 after.isEmpty()
                         ? KeyedRight.allOf(account, on).keySet().stream().limit(Paged.MOST).toList()
                         : List.of(),
-                after.isEmpty() ? Share.paused(on, account, state, _ -> true) : Optional.empty());
+                after.isEmpty() ? Share.paused(pause, _ -> true) : Optional.empty(),
+                Share.pausedAmong(given, pause, on),
+                after.isEmpty() ? pausedSenders(on, own.account(), pause) : List.of());
+    }
+
+    private static List<LoginName> pausedSenders(
+            Call<MailboxTopic> on, AccountId account, AccountPause pause) {
+        return pause.isOn()
+                ? on.topic().unpaused().others(account, pause).stream()
+                        .map(DirectoryEntry::login)
+                        .toList()
+                : List.of();
     }
 
     /** Reads one owner after the other, and only those that the page needs. */

@@ -2,10 +2,11 @@ package io.culver.node.admin.mailbox;
 
 import io.culver.accounts.store.AccountDirectory;
 import io.culver.accounts.store.DirectoryEntry;
-import io.culver.mailbox.domain.AccountState;
 import io.culver.mailbox.domain.MailboxState;
 import io.culver.mailbox.sharing.AclUsers;
 import io.culver.mailbox.standing.AccountPause;
+import io.culver.mailbox.standing.PausedShare;
+import io.culver.model.AccessControlList;
 import io.culver.model.AccountId;
 import io.culver.model.AclEntry;
 import io.culver.model.AclIdentifier;
@@ -15,9 +16,11 @@ import io.culver.model.MailboxName;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Output;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -67,17 +70,29 @@ public record Share(
     /**
      * The number of an account's shares that are paused in the chosen mailboxes; absent for none.
      */
-    static Optional<Long> paused(
-            Call<MailboxTopic> on,
-            LoginName account,
-            AccountState state,
-            Predicate<MailboxName> isChosen) {
-        AccountPause pause = on.topic().pauses().of(on.accounts().find(account), account, state);
+    static Optional<Long> paused(AccountPause pause, Predicate<MailboxName> isChosen) {
         return Optional.of(
                         pause.shares().stream()
                                 .filter(it -> isChosen.test(it.mailbox().name()))
                                 .count())
                 .filter(it -> it > 0);
+    }
+
+    /** Those of these listed shares of which an entry is paused. */
+    static List<Share> pausedAmong(List<Share> listed, AccountPause pause, Call<MailboxTopic> on) {
+        Map<AclIdentifier, AclIdentifier> known = new HashMap<>();
+        Set<Map.Entry<MailboxName, Grantee>> paused = new HashSet<>();
+        for (PausedShare it : pause.shares()) {
+            var alone = new AccessControlList(List.of(it.entry()));
+            AclEntry shown =
+                    on.topic().identifiers().users().shown(alone, known).entries().getFirst();
+            paused.add(of(it.mailbox().name(), shown, _ -> false).key());
+        }
+        return listed.stream().filter(it -> paused.contains(it.key())).toList();
+    }
+
+    private Map.Entry<MailboxName, Grantee> key() {
+        return Map.entry(mailbox, with());
     }
 
     static void notePaused(Optional<Long> count, LoginName account, Output out) {

@@ -37,7 +37,9 @@ public record ShowMailboxRights(
         AccountState state = new Mailboxes(on, account).current();
         return new Shown(
                 Share.lister(on).apply(state.requireMailbox(mailbox)),
-                Share.paused(on, account, state, mailbox::equals));
+                Share.paused(
+                        on.topic().pauses().of(on.accounts().find(account), account, state),
+                        mailbox::equals));
     }
 
     @Override

@@ -8,7 +8,10 @@ import io.culver.node.frame.api.Description;
 import io.culver.node.frame.api.Operation;
 import io.culver.node.frame.api.Output;
 import io.culver.node.frame.api.Right;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * Leaves out those who support other domains, too, those whose rights have expired, and deleted
@@ -23,18 +26,38 @@ import java.util.List;
 public record ListSupport(
         @Argument(label = "DOMAIN", text = "The domain, such as example.org.") DomainName domain)
         implements Operation<AccessTopic, ListSupport.Listed> {
-    public record Listed(List<LoginName> names) {}
+    /**
+     * The support staff.
+     *
+     * @param appointed those of them whom an administrator of the caller's domains has added
+     */
+    public record Listed(List<LoginName> names, List<Appointed> appointed) {}
+
+    /** Somebody whose rights end with their maker's. */
+    public record Appointed(LoginName name, LoginName maker) {}
 
     @Override
     public Listed run(Call<AccessTopic> on) {
         Administrators all = on.topic().administrators();
-        return new Listed(
-                all.of(domain).stream()
-                        .filter(it ->
-                                it.isSupportOf(domain) && !all.hasExpired(it) && !all.isDeleted(it))
-                        .map(all::nameOf)
-                        .filter(it -> on.topic().access().has(on.caller(), it))
-                        .toList());
+        Predicate<LoginName> isVisible =
+                it ->
+                        on.topic().access().has(on.caller(), it)
+                                || on.caller().name().equals(Optional.of(it));
+        List<LoginName> names = new ArrayList<>();
+        List<Appointed> appointed = new ArrayList<>();
+        for (Administrator it : all.of(domain)) {
+            if (it.isSupportOf(domain) && !all.hasExpired(it) && !all.isDeleted(it)) {
+                LoginName name = all.nameOf(it);
+                if (on.topic().access().has(on.caller(), name)) {
+                    names.add(name);
+                    it.maker()
+                            .map(all::nameOf)
+                            .filter(isVisible)
+                            .ifPresent(maker -> appointed.add(new Appointed(name, maker)));
+                }
+            }
+        }
+        return new Listed(names, appointed);
     }
 
     @Override
