@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.culver.accounts.source.Leavers;
 import io.culver.model.LoginName;
 import io.culver.model.Secret;
 import io.culver.model.sieve.ScriptName;
@@ -15,6 +16,7 @@ import io.culver.node.admin.mailbox.ListMailboxes;
 import io.culver.node.admin.sieve.ActivateScript;
 import io.culver.node.admin.sieve.ConfirmAccount;
 import io.culver.node.admin.sieve.PutScript;
+import io.culver.standalone.Commands;
 import io.culver.standalone.administration.AdministrationClient;
 import io.culver.standalone.config.Settings;
 import io.culver.standalone.server.CulverServer;
@@ -31,10 +33,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -63,6 +67,8 @@ class FilterSendingIT {
 
     private final List<Integer> ports = List.of(ReservedPort.next(), ReservedPort.next());
     private final int lmtp = ReservedPort.next();
+
+    private final Map<String, Object> more = new HashMap<>();
 
     @TempDir private Path folder;
 
@@ -93,6 +99,7 @@ class FilterSendingIT {
                 "culver.mailbox.target",
                 "127.0.0.1:" + ports.getFirst() + ",127.0.0.1:" + ports.getLast());
         all.put("culver.search.target", "127.0.0.1:" + ReservedPort.next());
+        all.putAll(more);
         return CulverServer.start(Settings.of(all));
     }
 
@@ -178,6 +185,63 @@ class FilterSendingIT {
             }
             assertEquals(List.of(), postfix.logged("status=bounced"));
         }
+    }
+
+    @Test
+    void bothNodesPauseTheForwardOfAUserWhoHasLeftLdap() throws Exception {
+        assumeTrue(Postfix.isUsable(), "postfix is not installed, or this user is not root");
+        try (var ldap = new OpenLdap(folder.resolve("ldap"))) {
+            more.put("culver.cassandra.keyspace", "leavers_sending");
+            more.put("culver.ldap.servers", ldap.address());
+            more.put("culver.ldap.start-tls", false);
+            more.put("culver.ldap.base", OpenLdap.BASE);
+            ldap.addUser(ADA, "right");
+            try (var outside = new SmtpSink(0);
+                    Postfix postfix = postfix(outside);
+                    CulverServer first = start("mailbox", ports.getFirst(), postfix);
+                    CulverServer second = start("mailbox", ports.getLast(), postfix);
+                    CulverServer _ = start("lmtp", ports.getFirst(), postfix)) {
+                addAda();
+                run(0, "account password " + ADA + " --none");
+                send(postfix, Stream.of(ADA));
+                assertEquals(1, outside.accepted().size());
+                int other = permits(first) > permits(second) ? 1 : 0;
+
+                ldap.change("dn: " + OpenLdap.user(ADA), "changetype: delete");
+                int sent = sendUntilKept(postfix, outside);
+                ldap.stop();
+                (other == 0 ? second : first).close();
+                send(postfix, Stream.of(ADA));
+                assertEquals(sent, outside.accepted().size(), "the other node, while LDAP is away");
+                try (AdministrationClient client = administration(other)) {
+                    assertEquals(2, inbox(client));
+                }
+
+                run(other, "account confirm " + ADA);
+                send(postfix, Stream.of(ADA));
+                assertEquals(sent + 1, outside.accepted().size());
+                assertEquals(List.of(), postfix.logged("status=bounced"));
+            }
+        }
+    }
+
+    /** No command makes the node ask the directory. Returns the number of all forwards. */
+    private static int sendUntilKept(Postfix postfix, SmtpSink outside) throws IOException {
+        long end = System.nanoTime() + Leavers.KEPT.multipliedBy(2).toNanos();
+        while (true) {
+            int before = outside.accepted().size();
+            send(postfix, Stream.of(ADA));
+            if (outside.accepted().size() == before) {
+                return before;
+            }
+            assertTrue(System.nanoTime() - end < 0, "the forward still works");
+            LockSupport.parkNanos(Duration.ofSeconds(5).toNanos());
+        }
+    }
+
+    private void run(int node, String command) {
+        Path data = folder.resolve("mailbox" + ports.get(node));
+        Commands.run(0, (command + " --data=" + data).split(" ", -1));
     }
 
     private void addAda() {

@@ -8,7 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** OpenLDAP on loopback, with the overlay that gives users the attribute {@code memberOf}. */
+/** OpenLDAP on loopback, with the overlays for {@code memberOf} and {@code pwdChangedTime}. */
 final class OpenLdap implements AutoCloseable {
     static final String BASE = "dc=example,dc=org";
 
@@ -28,17 +28,27 @@ final class OpenLdap implements AutoCloseable {
                 modulepath /usr/lib/ldap
                 moduleload back_mdb
                 moduleload memberof
+                moduleload ppolicy
                 database mdb
                 suffix "%s"
                 rootdn "%s"
                 rootpw secret
                 directory %s
                 overlay memberof
+                overlay ppolicy
+                ppolicy_default "cn=policy,%1$s"
                 """
                         .formatted(BASE, ROOT, database);
         config = Files.writeString(folder.resolve("slapd.conf"), text);
         slapd = run(config, address());
         change("dn: " + BASE, "changetype: add", "objectClass: domain", "dc: example");
+        change(
+                "dn: cn=policy," + BASE,
+                "changetype: add",
+                "objectClass: device",
+                "objectClass: pwdPolicy",
+                "cn: policy",
+                "pwdAttribute: userPassword");
     }
 
     private Daemon run(Path file, String url) throws IOException {
@@ -72,13 +82,17 @@ final class OpenLdap implements AutoCloseable {
         }
     }
 
-    /** Starts it again after {@link #close}. */
+    void stop() {
+        slapd.close();
+    }
+
+    /** Starts it again after {@link #stop}. */
     void start() throws IOException {
         slapd = run(config, address());
     }
 
     @Override
     public void close() {
-        slapd.close();
+        stop();
     }
 }

@@ -1,10 +1,18 @@
 package io.culver.standalone.whole;
 
+import static io.culver.testkit.Eventually.eventually;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.culver.accounts.directory.NameForms;
+import io.culver.accounts.source.ExternalUser;
+import io.culver.accounts.source.IdentitySources;
 import io.culver.accounts.source.Leavers;
+import io.culver.accounts.source.ldap.LdapConfig;
+import io.culver.accounts.source.ldap.LdapPasswords;
+import io.culver.model.LoginName;
+import io.culver.model.Secret;
 import io.culver.standalone.Commands;
 import io.culver.standalone.config.Settings;
 import io.culver.standalone.server.CulverServer;
@@ -15,10 +23,15 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
+import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -59,6 +72,47 @@ class StandingIT {
             assertThatANewcomerIsRefused(ldap);
             assertThatDisablingPausesShares();
             assertThatAccessOutlastsAnOutageButNoRemoval(ldap);
+        }
+    }
+
+    @Test
+    void openLdapStatesANewPasswordAndFindsARenamedEntry() throws Exception {
+        try (var ldap = new OpenLdap(folder.resolve("ldap"));
+                var directory =
+                        new LdapPasswords(
+                                new LdapConfig(
+                                        List.of(ldap.address()),
+                                        false,
+                                        SSLContext.getDefault(),
+                                        "",
+                                        Secret.of(""),
+                                        OpenLdap.BASE,
+                                        "(uid={user})",
+                                        "uid",
+                                        "",
+                                        List.of("entryUUID", "objectGUID"),
+                                        true,
+                                        new NameForms("")),
+                                Clock.systemUTC(),
+                                _ -> {})) {
+            String ada = "dn: " + OpenLdap.user("ada");
+            ldap.addUser("ada", SECRET);
+            ExternalUser login =
+                    directory.verify(new LoginName("ada"), Secret.of(SECRET)).orElseThrow();
+            Set<String> ids = Set.of(login.entry().orElseThrow());
+            Supplier<Instant> changed =
+                    () -> directory.renamedEntries(ids).iterator().next().passwordChanged();
+            // The directory counts whole seconds.
+            eventually(() -> Instant.now().isAfter(login.passwordChanged().plusSeconds(2)));
+
+            ldap.change(ada, "changetype: modify", "replace: sn", "sn: King");
+            assertEquals(login.passwordChanged(), changed.get());
+            ldap.change(ada, "changetype: modify", "replace: userPassword", "userPassword: other");
+            assertTrue(changed.get().isAfter(login.passwordChanged()));
+
+            ldap.change(ada, "changetype: modrdn", "newrdn: uid=countess", "deleteoldrdn: 1");
+            assertEquals(Set.of(), directory.entries(Set.of(new LoginName("ada"))));
+            assertEquals(ids, IdentitySources.Entry.idsOf(directory.renamedEntries(ids)));
         }
     }
 
@@ -109,7 +163,7 @@ class StandingIT {
     private void assertThatAccessOutlastsAnOutageButNoRemoval(OpenLdap ldap) throws Exception {
         String phone = run("account app-password add bob phone").lines().findFirst().orElseThrow();
         run("mailbox share grace INBOX --with=bob --rights=lr");
-        ldap.close();
+        ldap.stop();
         run("mailbox share grace Sent --with=bob --rights=lr"); // asks the directory in vain
         assertEquals(2, opening("bob", phone, "Other Users/alice/Sent"));
         assertEquals(2, opening("bob", phone, "Other Users/grace/INBOX"));
