@@ -39,6 +39,7 @@ class CutOperationsTest {
                     Map.entry(
                             "account relink",
                             "resets independent rows, which only logins by LDAP or OpenID read"),
+                    Map.entry("encryption recover-key", "changes one row by one compare-and-set"),
                     Map.entry("cluster forget-key", "changes one row by one compare-and-set"),
                     Map.entry(
                             "cluster finalize-upgrade",

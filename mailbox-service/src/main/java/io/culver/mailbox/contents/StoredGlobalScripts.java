@@ -2,7 +2,6 @@ package io.culver.mailbox.contents;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.culver.accounts.store.SharingRecords;
 import io.culver.mailbox.store.IndexManifest;
 import io.culver.mailbox.store.IndexManifests;
 import io.culver.model.AccountId;
@@ -33,7 +32,7 @@ public final class StoredGlobalScripts {
     static final Duration KEPT = Duration.ofSeconds(5);
 
     private static final Logger log = LoggerFactory.getLogger(StoredGlobalScripts.class);
-    public static final AccountId ROW = SharingRecords.derived("sieve", "global");
+    public static final AccountId ROW = IndexManifests.GLOBAL_SCRIPTS;
     private static final String SEPARATOR = "\0";
 
     /** Attempts at a change while other commands change the scripts, too. */

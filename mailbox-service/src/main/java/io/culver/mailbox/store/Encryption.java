@@ -16,6 +16,8 @@ public interface Encryption {
 
     PassingKeys passing();
 
+    KeyRecovery recovery();
+
     /** Makes earlier versions refuse the store. Can be repeated. */
     void mark();
 

@@ -1,5 +1,6 @@
 package io.culver.mailbox.store;
 
+import io.culver.accounts.store.SharingRecords;
 import io.culver.model.AccountId;
 import java.util.Optional;
 import java.util.UUID;
@@ -9,6 +10,9 @@ import java.util.UUID;
  * account.
  */
 public interface IndexManifests {
+    /** In place of an account: the row with the scripts for all users. */
+    AccountId GLOBAL_SCRIPTS = SharingRecords.derived("sieve", "global");
+
     /** The manifest of an account; absent if there is none. */
     Optional<IndexManifest> find(AccountId account);
 

@@ -50,6 +50,22 @@ public record KeyChain(
         return new KeyChain(keys, keys.size() - 1, Optional.of(time), retired);
     }
 
+    /** Whether the key is in use, or was retired. */
+    public boolean hasHad(String key) {
+        return keys.contains(key) || retired.contains(key);
+    }
+
+    /** This chain in place of an earlier one. All keys of both but the needed ones are retired. */
+    public KeyChain succeeding(KeyChain earlier) {
+        List<String> former =
+                Stream.of(earlier.retired, earlier.keys, retired, keys)
+                        .flatMap(List::stream)
+                        .filter(it -> !needed().contains(it))
+                        .distinct()
+                        .toList();
+        return new KeyChain(needed(), 0, rotated, former);
+    }
+
     /** The chain without a superseded key. */
     public KeyChain retiring(String key) {
         return new KeyChain(

@@ -3,6 +3,7 @@ package io.culver.standalone.backup;
 import io.culver.mailbox.store.Store;
 import io.culver.mailbox.store.cassandra.CassandraStore;
 import io.culver.mailbox.store.encryption.EncryptionConfig;
+import io.culver.model.AccountId;
 import io.culver.model.LoginName;
 import io.culver.node.NodeCatalogue;
 import io.culver.node.feature.backup.RestoredStore;
@@ -21,10 +22,7 @@ import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -91,10 +89,13 @@ public final class AccountFromBackup {
             OutputStream to,
             LongConsumer count,
             Optional<ObjectsConfig> objects,
-            EncryptionConfig encryption)
+            EncryptionConfig encryption,
+            Optional<LaterKeys.Source> keysFrom)
             throws IOException, InterruptedException {
         Plan plan = manifest.plan();
-        MasterKeysFile.requireKeys(directory, encryption);
+        if (keysFrom.isEmpty()) {
+            MasterKeysFile.requireKeys(directory, encryption);
+        }
         BackupFiles files = BackupFiles.of(manifest, directory);
         if (objects.isEmpty() && BackupExpiry.read(directory).isPresent()) {
             throw new BackupException(
@@ -105,7 +106,7 @@ public final class AccountFromBackup {
         damagedFiles.forEach(progress::step);
         progress.step("opening the backup of cluster '%s'".formatted(plan.cluster()));
         try (var node = new TemporaryCassandra(program, plan.partitioner())) {
-            open(node, files);
+            node.startWith(plan, files, plan.loadedTables());
             CassandraStore.Restoring opened =
                     CassandraStore.openToRestore(node.config(), encryption, plan.id());
             var damaged = new AtomicLong();
@@ -118,6 +119,9 @@ public final class AccountFromBackup {
                     ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
                 // The pack gets the mark of this temporary store.
                 ClusterSurvey.markOf(plan.schema()).ifPresent(store.marks()::raiseTo);
+                if (keysFrom.isPresent()) {
+                    takeKeys(keysFrom.get(), login, store, encryption);
+                }
                 var restored =
                         new RestoredStore(
                                 objects.map(it -> withBuckets(store, it, threads)).orElse(store),
@@ -134,6 +138,18 @@ public final class AccountFromBackup {
         }
     }
 
+    private void takeKeys(
+            LaterKeys.Source source, LoginName login, Store store, EncryptionConfig encryption)
+            throws IOException, InterruptedException {
+        AccountId account = RestoredStore.find(store.accounts(), login).account();
+        try (LaterKeys later = LaterKeys.open(source, directory, encryption, progress)) {
+            later.giveTo(store, account);
+        }
+        if (store.encryption().orElseThrow().recovery().isLost(account)) {
+            throw new BackupException("%s lacks the data key of %s", source.backup(), login);
+        }
+    }
+
     private static Store withBuckets(Store store, ObjectsConfig objects, Executor threads) {
         return new ObjectStorage(
                         ObjectEnvironment.of(
@@ -145,27 +161,5 @@ public final class AccountFromBackup {
                                 threads,
                                 new SimpleMeterRegistry()))
                 .store();
-    }
-
-    /**
-     * Creates the tables, and starts the node again with the backup's files in their directories.
-     */
-    private void open(TemporaryCassandra node, BackupFiles files)
-            throws IOException, InterruptedException {
-        node.start();
-        CassandraStore.openToRestore(node.config(), EncryptionConfig.NONE, manifest.plan().id())
-                .store()
-                .close();
-        Map<String, UUID> tables;
-        try (var survey = new ClusterSurvey(node.config())) {
-            tables = survey.tables();
-        }
-        node.stop();
-        for (String table : manifest.plan().loadedTables()) {
-            BackupFiles.link(
-                    files.sstables(table),
-                    node.directory(table, Objects.requireNonNull(tables.get(table))));
-        }
-        node.start();
     }
 }

@@ -19,6 +19,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.LongConsumer;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /** The copies of all nodes in the directory of a backup. */
@@ -91,11 +92,22 @@ final class BackupFiles {
      * checksums, but Cassandra trusts the indexes and filters by which it finds them.
      */
     List<String> damageOfIndexes() throws IOException {
+        return damage(it -> !it.endsWith(NodeCopy.DATA));
+    }
+
+    /** Reads all files of one table, and describes each that is damaged. */
+    List<String> damageOf(String table) throws IOException {
+        return plan.tables().containsKey(table)
+                ? damage(it -> it.contains(plan.directory(table)))
+                : List.of();
+    }
+
+    private List<String> damage(Predicate<String> isRead) throws IOException {
         Queue<String> damage = new ConcurrentLinkedQueue<>();
         List<Job> jobs = new ArrayList<>();
         for (NodeCopy node : nodes) {
             node.files().stream()
-                    .filter(it -> !it.endsWith(NodeCopy.DATA))
+                    .filter(isRead)
                     .forEach(file -> jobs.add(() -> check(node, file, damage)));
         }
         Job.runAll(jobs, Runtime.getRuntime().availableProcessors());

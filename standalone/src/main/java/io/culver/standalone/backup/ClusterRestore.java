@@ -11,6 +11,7 @@ import io.culver.storage.Succession;
 import io.culver.storage.cassandra.CassandraConfig;
 import io.culver.storage.cassandra.ClusterSurvey;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -22,6 +23,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.function.ToLongFunction;
 import java.util.stream.Gatherers;
 
 /**
@@ -47,8 +49,10 @@ public final class ClusterRestore {
      * @param cut the accounts whose logs were cut at a gap
      * @param damaged the accounts that cannot be opened
      * @param missing by how many they are fewer than just before the backup
+     * @param closed the accounts for which the later backup has no key
      */
-    public record Result(Instant begun, long accounts, long cut, long damaged, long missing) {}
+    public record Result(
+            Instant begun, long accounts, long cut, long damaged, long missing, long closed) {}
 
     /**
      * Changes nothing yet.
@@ -74,21 +78,50 @@ public final class ClusterRestore {
      * @param cluster the name of the backup's cluster, if it is not that of this one
      * @param remote absent if this machine reads the files, and not the nodes
      */
-    public Result run(Optional<String> cluster, Optional<NodeCommands> remote)
+    public Result run(
+            Optional<String> cluster,
+            Optional<NodeCommands> remote,
+            Optional<LaterKeys.Source> keysFrom)
             throws IOException, InterruptedException {
         Manifest manifest = Manifest.of(directory);
+        if (keysFrom.isEmpty()) {
+            MasterKeysFile.requireKeys(directory, encryption);
+            return run(manifest, manifest.plan().id(), cluster, remote, _ -> 0);
+        }
+        // The keyspace then has other keys, so no restore with other options may continue this one.
+        String both =
+                manifest.plan().id()
+                        + " "
+                        + LaterKeys.planOf(keysFrom.get().backup(), directory).id();
+        UUID id = UUID.nameUUIDFromBytes(both.getBytes(StandardCharsets.US_ASCII));
+        checkCluster(manifest, id, cluster);
+        try (LaterKeys later = LaterKeys.open(keysFrom.get(), directory, encryption, progress)) {
+            return run(manifest, id, cluster, remote, it -> later.giveTo(it, progress));
+        }
+    }
+
+    /**
+     * @param id marks the keyspace until all is loaded
+     * @param takeKeys returns the number of accounts that lack theirs
+     */
+    private Result run(
+            Manifest manifest,
+            UUID id,
+            Optional<String> cluster,
+            Optional<NodeCommands> remote,
+            ToLongFunction<Store> takeKeys)
+            throws IOException, InterruptedException {
         Plan plan = manifest.plan();
-        MasterKeysFile.requireKeys(directory, encryption);
         BackupFiles files = BackupFiles.of(manifest, directory);
-        checkCluster(manifest, cluster);
+        checkCluster(manifest, id, cluster);
         warnOfFaults();
         Optional<ReadingNodes> nodes = remote.map(it -> ReadingNodes.of(config, it, progress));
         checkLoaderAndFiles(manifest, files, nodes);
-        checkCluster(manifest, cluster); // that may have taken hours
+        checkCluster(manifest, id, cluster); // that may have taken hours
 
-        CassandraStore.Restoring target =
-                CassandraStore.openToRestore(config, encryption, plan.id());
+        CassandraStore.Restoring target = CassandraStore.openToRestore(config, encryption, id);
         var count = new Count();
+        long closed;
         try (Store store = target.store();
                 ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             keepTombstones(plan, true);
@@ -98,13 +131,8 @@ public final class ClusterRestore {
                 load(plan, files);
             }
             keepTombstones(plan, false);
-            if (ClusterSurvey.hasHolds(plan.schema())) {
-                store.marks().markHolds();
-            }
-            ClusterSurvey.markOf(plan.schema()).ifPresent(store.marks()::raiseTo);
-            Succession succession = store.marks().succession();
-            StoreIdFile.read(directory)
-                    .ifPresent(it -> succession.nameParent(it.toString(), plan.keyspace()));
+            copyMarks(plan, store);
+            closed = takeKeys.applyAsLong(store);
             // Marks an encrypted keyspace before an earlier version can open it.
             EncryptionStart.run(store, false, plan.begun(), new SecureRandom());
             progress.step("checking the names of all accounts");
@@ -116,7 +144,7 @@ public final class ClusterRestore {
                             threads,
                             Clock.systemUTC(),
                             new SecureRandom())
-                    .repairAll(manifest.deletions(), () -> open(plan), count);
+                    .repairAll(manifest.deletions(), () -> open(id), count);
         }
         long missing =
                 AccountCount.read(directory)
@@ -124,12 +152,27 @@ public final class ClusterRestore {
                         - count.accounts
                         - count.damaged;
         return new Result(
-                plan.begun(), count.accounts, count.cut, count.damaged, Math.max(0, missing));
+                plan.begun(),
+                count.accounts,
+                count.cut,
+                count.damaged,
+                Math.max(0, missing),
+                closed);
     }
 
-    private void open(Plan plan) {
+    private void copyMarks(Plan plan, Store store) throws IOException {
+        if (ClusterSurvey.hasHolds(plan.schema())) {
+            store.marks().markHolds();
+        }
+        ClusterSurvey.markOf(plan.schema()).ifPresent(store.marks()::raiseTo);
+        Succession succession = store.marks().succession();
+        StoreIdFile.read(directory)
+                .ifPresent(it -> succession.nameParent(it.toString(), plan.keyspace()));
+    }
+
+    private void open(UUID id) {
         try (var survey = new ClusterSurvey(config)) {
-            survey.finishRestore(plan.id());
+            survey.finishRestore(id);
         }
         progress.step(
                 "Culver can be started now; if this command stops, the mailbox nodes finish its work");
@@ -150,16 +193,16 @@ public final class ClusterRestore {
         }
     }
 
-    private void checkCluster(Manifest manifest, Optional<String> expected) {
+    private void checkCluster(Manifest manifest, UUID id, Optional<String> expected) {
         Plan plan = manifest.plan();
         try (var cluster = new ClusterSurvey(config)) {
             var _ = cluster.members(); // all are up
             cluster.requireProtectedStreams();
             manifest.requireCluster(cluster.name(), expected);
             Optional<UUID> restoring = cluster.restoring();
-            if (restoring.filter(it -> !it.equals(plan.id())).isPresent()) {
+            if (restoring.filter(it -> !it.equals(id)).isPresent()) {
                 throw new BackupException(
-                        "keyspace %s has parts of another backup: finish that restore, or drop the keyspace",
+                        "keyspace %s has parts of another backup, or keys of another: finish that restore, or drop the keyspace",
                         config.keyspace());
             }
             if (restoring.isEmpty() && !cluster.schemaVersions().isEmpty()) {

@@ -50,6 +50,11 @@ final class MasterKeysFile {
 
     /** Fails, and names the fingerprints, unless these keys open the backup. */
     static void requireKeys(Path backup, EncryptionConfig encryption) throws IOException {
-        EncryptionStart.requireAll(read(backup), encryption.keys().inFile(), "the backup");
+        require(read(backup), encryption);
+    }
+
+    /** The same for the fingerprints that a backup needs. */
+    static void require(List<String> needed, EncryptionConfig encryption) {
+        EncryptionStart.requireForBackup(needed, encryption.keys().inFile(), "the backup");
     }
 }

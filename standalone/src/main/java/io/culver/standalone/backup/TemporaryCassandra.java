@@ -1,10 +1,13 @@
 package io.culver.standalone.backup;
 
 import io.culver.file.PrivateFiles;
+import io.culver.mailbox.store.cassandra.CassandraStore;
+import io.culver.mailbox.store.encryption.EncryptionConfig;
 import io.culver.model.privacy.PrivateNetworks;
 import io.culver.storage.cassandra.AcceptedRisks;
 import io.culver.storage.cassandra.CassandraAccess;
 import io.culver.storage.cassandra.CassandraConfig;
+import io.culver.storage.cassandra.ClusterSurvey;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -17,6 +20,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
@@ -155,6 +159,24 @@ final class TemporaryCassandra implements AutoCloseable {
     /** Where the node has the SSTables of a table. */
     Path directory(String table, UUID id) {
         return directory.resolve("data").resolve(KEYSPACE).resolve(Plan.directory(table, id));
+    }
+
+    /** Creates the tables, and starts the node again with a backup's files for some of them. */
+    void startWith(Plan plan, BackupFiles files, List<String> loaded)
+            throws IOException, InterruptedException {
+        start();
+        CassandraStore.openToRestore(config(), EncryptionConfig.NONE, plan.id()).store().close();
+        Map<String, UUID> tables;
+        try (var survey = new ClusterSurvey(config())) {
+            tables = survey.tables();
+        }
+        stop();
+        for (String table : loaded) {
+            BackupFiles.link(
+                    files.sstables(table),
+                    directory(table, Objects.requireNonNull(tables.get(table))));
+        }
+        start();
     }
 
     /** Starts the node, and waits until it has opened all its SSTables, however long that takes. */

@@ -49,6 +49,14 @@ final class ClusterOption {
         }
     }
 
+    /** The data directory of the configuration. */
+    Path data() throws IOException {
+        return Path.of(
+                String.valueOf(
+                        values().getOrDefault(
+                                        "culver.data", ConfigFile.defaults().get("culver.data"))));
+    }
+
     private Map<String, Object> values() throws IOException {
         return values(file);
     }

@@ -6,6 +6,7 @@ import java.lang.reflect.AnnotatedElement;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import picocli.CommandLine;
@@ -29,13 +30,19 @@ public final class CommandTree {
                     RecoverCommand.class,
                     CertificatesCommand.class);
 
-    /** Subcommands of {@code account} with a class of their own. */
-    private static final List<Class<?>> ACCOUNT_COMMANDS =
-            List.of(
-                    MoveAccountCommand.class,
-                    PackAccountCommand.class,
-                    PausedAccountsCommand.class,
-                    UnpackAccountCommand.class);
+    /** The commands with a class of their own, by the words that lead to them. */
+    private static final Map<String, List<Class<?>>> CLASSES =
+            Map.of(
+                    "",
+                    COMMANDS,
+                    "account ",
+                    List.of(
+                            MoveAccountCommand.class,
+                            PackAccountCommand.class,
+                            PausedAccountsCommand.class,
+                            UnpackAccountCommand.class),
+                    "encryption ",
+                    List.of(RecoverKeyCommand.class));
 
     /** A command that is made only when it is needed. */
     private record Entry(String word, Supplier<CommandLine> command) {}
@@ -90,8 +97,7 @@ public final class CommandTree {
             }
         });
         others.sort(Comparator.comparing(Entry::word));
-        List<Class<?>> classes =
-                path.isEmpty() ? COMMANDS : path.equals("account ") ? ACCOUNT_COMMANDS : List.of();
+        List<Class<?>> classes = CLASSES.getOrDefault(path, List.of());
         // A command that uses the local disk has a class, though its work is an operation, too.
         classes.forEach(own -> others.removeIf(it -> it.word().equals(entry(own).word())));
         return Stream.concat(classes.stream().map(CommandTree::entry), others.stream()).toList();

@@ -323,13 +323,13 @@ final class OperationCommand implements Callable<Integer>, Output {
     }
 
     /** The keys stay in this process, and are not copied to any file. */
-    private static SafeCopy safeCopy(Path file) {
+    static SealingKeys safeKeys(Path file) {
         try (InputStream in = StandardStreams.open(file)) {
             SealingKeys keys = KeyFiles.read(in);
             if (keys.isEmpty()) {
                 throw new IllegalArgumentException("it has no key");
             }
-            return SafeCopy.of(keys);
+            return keys;
         } catch (IOException e) {
             throw new IllegalArgumentException(ErrorText.of(e), e);
         } catch (IllegalArgumentException e) {
@@ -342,7 +342,7 @@ final class OperationCommand implements Callable<Integer>, Output {
             return scripts.computeIfAbsent(text, it -> script(Path.of(it)));
         }
         if (field.type() == SafeCopy.class) {
-            return safeCopies.computeIfAbsent(text, it -> safeCopy(Path.of(it)));
+            return safeCopies.computeIfAbsent(text, it -> SafeCopy.of(safeKeys(Path.of(it))));
         }
         String name =
                 field.argument().option().isEmpty() ? label(field) : field.argument().option();

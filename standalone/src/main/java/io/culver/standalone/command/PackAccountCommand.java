@@ -6,7 +6,7 @@ import io.culver.node.feature.transfer.grpc.DamagedMessages;
 import io.culver.standalone.administration.AdministrationClient;
 import io.culver.standalone.backup.AccountFromBackup;
 import io.culver.standalone.backup.AccountFromBackup.Damage;
-import io.culver.standalone.backup.CassandraProgram;
+import io.culver.standalone.backup.LaterKeys;
 import io.culver.standalone.backup.SharedStorage;
 import io.culver.storage.bucket.Bucket;
 import io.culver.transfer.grpc.AccountMoves;
@@ -70,18 +70,13 @@ final class PackAccountCommand implements Callable<Integer> {
     private @Nullable Path backup;
 
     @Option(
-            names = "--cassandra",
-            paramLabel = "DIR",
-            defaultValue = "${env:CASSANDRA_HOME:-/usr/share/cassandra}",
+            names = "--keys-from",
+            paramLabel = "LATER",
             description =
-                    "Where Cassandra is installed, which reads the backup (default: ${DEFAULT-VALUE}).")
-    private Path cassandra = Path.of("");
+                    "With --backup: takes the account's key from this later backup, so that the older master key is not needed.")
+    private @Nullable Path keysFrom;
 
-    @Option(
-            names = "--cassandra-java",
-            paramLabel = "PROGRAM",
-            description = "The Java that it runs on (default: ${DEFAULT-VALUE}).")
-    private String java = "java";
+    @Mixin private CassandraOptions cassandra = new CassandraOptions();
 
     @Mixin private ClusterOption cluster = new ClusterOption();
 
@@ -101,6 +96,9 @@ final class PackAccountCommand implements Callable<Integer> {
         if (at != null && (isBackground || backup != null)) {
             throw new ParameterException(
                     spec.commandLine(), "--at needs FILE, and a running service");
+        }
+        if (keysFrom != null && backup == null) {
+            throw new ParameterException(spec.commandLine(), "--keys-from needs --backup");
         }
         if (file == null) {
             return Background.start(new PackAccount(account.login()), spec);
@@ -140,13 +138,21 @@ final class PackAccountCommand implements Callable<Integer> {
         var source =
                 new AccountFromBackup(
                         new SharedStorage(directory, progress).newestOrItself(),
-                        new CassandraProgram(cassandra, java),
+                        cassandra.program(),
                         progress);
         source.requireCluster(cluster.find(), Optional.ofNullable(origin));
+        Optional<LaterKeys.Source> later = cassandra.keysFrom(keysFrom, progress);
         Optional<ObjectsConfig> objects = cluster.objects();
         try {
             return write(
-                    out -> source.pack(account.login(), out, count, objects, cluster.encryption()),
+                    out ->
+                            source.pack(
+                                    account.login(),
+                                    out,
+                                    count,
+                                    objects,
+                                    cluster.encryption(),
+                                    later),
                     file,
                     ", with " + BackupProgress.allBefore(source.begun()));
         } finally {

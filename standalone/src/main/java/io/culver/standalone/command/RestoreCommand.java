@@ -1,9 +1,12 @@
 package io.culver.standalone.command;
 
 import io.culver.standalone.backup.ClusterRestore;
+import io.culver.standalone.backup.LaterKeys;
 import io.culver.standalone.backup.NodeCommands;
+import io.culver.standalone.backup.ProcessRestore;
 import io.culver.standalone.backup.SharedStorage;
 import io.culver.storage.BackupExpiry;
+import io.culver.storage.embedded.BackupCheck;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -22,7 +25,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "restore",
         description = {
-            "Loads a cluster's backup into a keyspace that Culver has never used.",
+            "Loads a cluster's backup into a keyspace that Culver has never used, or copies that of one process into a data directory without a store.",
             "Run it again if it fails before Culver can be started. The exit code is 1 if accounts are damaged."
         })
 public final class RestoreCommand implements Callable<Integer> {
@@ -62,16 +65,74 @@ public final class RestoreCommand implements Callable<Integer> {
                     "How many nodes check or load at the same time (default: ${DEFAULT-VALUE}).")
     private int atOnce = NodeCommands.AT_ONCE;
 
+    @Option(
+            names = "--keys-from",
+            paramLabel = "LATER",
+            description =
+                    "Takes the keys of this later backup of the same store, so that only its master key is needed. Accounts that were shredded since stay closed.")
+    private @Nullable Path keysFrom;
+
+    @Mixin private CassandraOptions cassandra = new CassandraOptions();
+
+    @Option(
+            names = "--data",
+            paramLabel = "DIR",
+            description =
+                    "For the backup of one process: the data directory (default: culver.data of the configuration).")
+    private @Nullable Path data;
+
     @Override
     public Integer call() throws IOException, InterruptedException {
         var progress = new BackupProgress(spec.commandLine().getErr());
+        Optional<LaterKeys.Source> later = cassandra.keysFrom(keysFrom, progress);
+        return new BackupCheck(directory).isEmbedded()
+                ? restoreProcess(later, progress)
+                : restoreCluster(later, progress);
+    }
+
+    private int restoreProcess(Optional<LaterKeys.Source> later, BackupProgress progress)
+            throws IOException, InterruptedException {
+        if (cluster.find().isPresent()) {
+            throw new IllegalArgumentException(
+                    directory
+                            + " is the backup of one process, but the configuration has culver.store: cassandra");
+        }
+        Path store = (data == null ? cluster.data() : data).resolve("store");
+        long closed =
+                new ProcessRestore(directory, store, cluster.encryption(), progress).run(later);
+        PrintWriter out = spec.commandLine().getOut();
+        out.println("restored into " + store);
+        printClosed(closed, out);
+        String adopt =
+                new BackupCheck(directory).isMarked()
+                        ? "cluster adopt"
+                                + later.map(it -> " --from " + it.backup().toAbsolutePath())
+                                        .orElse("")
+                        : "account resync --all";
+        out.println(
+                "start Culver, and run 'culver account verify --all --content' and 'culver %s'"
+                        .formatted(adopt));
+        out.flush();
+        return 0;
+    }
+
+    private static void printClosed(long closed, PrintWriter out) {
+        if (closed > 0) {
+            out.println(
+                    "accounts without their keys: %s; delete those that were erased since, and run 'culver encryption recover-key' for any other"
+                            .formatted(closed));
+        }
+    }
+
+    private int restoreCluster(Optional<LaterKeys.Source> later, BackupProgress progress)
+            throws IOException, InterruptedException {
         Optional<NodeCommands> nodes =
                 Optional.ofNullable(remote).map(it -> new NodeCommands(it, "nodetool", "", atOnce));
         Path backup = new SharedStorage(directory, progress).newestOrItself();
         ClusterRestore.Result result =
                 new ClusterRestore(
                                 cluster.require(), cluster.encryption(), backup, loader, progress)
-                        .run(Optional.ofNullable(origin), nodes);
+                        .run(Optional.ofNullable(origin), nodes, later);
         PrintWriter out = spec.commandLine().getOut();
         out.println(
                 "accounts restored with %s: %s"
@@ -87,6 +148,7 @@ public final class RestoreCommand implements Callable<Integer> {
         if (result.damaged() > 0) {
             out.println("damaged accounts: " + result.damaged());
         }
+        printClosed(result.closed(), out);
         out.println(
                 "logins and deliveries wait for 'culver cluster adopt', which repeats the revocations that it finds in the former keyspace: keep that until then");
         out.println(

@@ -37,7 +37,7 @@ public class ModelledOperationsTest {
                     "needs the history of a standby: StandbyTest",
                     "site restore, site give-up, site confirm",
                     "changes no mail, number or right",
-                    "account loss-notices, cluster catch-up, cluster forget-key, cluster tune, cluster finalize-upgrade, dialogue start, dialogue stop, encryption status, event confirm, export, file clear, file delete, receiver remove, receiver renew, receiver test, account person, domain brand, search verify, account restored-folders",
+                    "account loss-notices, cluster catch-up, cluster forget-key, cluster tune, cluster finalize-upgrade, dialogue start, dialogue stop, encryption recover-key, encryption status, event confirm, export, file clear, file delete, receiver remove, receiver renew, receiver test, account person, domain brand, search verify, account restored-folders",
                     "runs at the beginning or the end of each seed",
                     "account verify, receiver add");
 

@@ -7,6 +7,7 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.accounts.access.ExtraCredential;
 import io.culver.accounts.store.DirectoryEntry;
 import io.culver.accounts.store.Registry;
+import io.culver.file.FileOwner;
 import io.culver.file.PrivateFiles;
 import io.culver.mailbox.store.Head;
 import io.culver.model.AccountId;
@@ -153,6 +154,12 @@ final class Site implements AutoCloseable {
     void restart(String... others) throws IOException {
         keys = List.of(others);
         server.close();
+        server = start();
+    }
+
+    void restartAfter(FileOwner.Writing whileStopped) throws IOException {
+        server.close();
+        whileStopped.run();
         server = start();
     }
 

@@ -149,12 +149,33 @@ public record Relatives(Path directory) {
         if (Files.isSameFile(place, directory) || !idOf(place).equals(idOf(directory))) {
             return Optional.empty();
         }
-        var _ = StoreFormat.read(place);
-        Inspection files = Inspection.of(DataDirectory.database(place), LastSync.readFrom(place));
+        Inspection files = inspect(place);
         files.loss()
                 .ifPresent(it ->
                         unreadable.accept(place, "its latest changes are lost: " + it.damage()));
         return Optional.of(new Relative(place, files.kept() - endOfBackup()));
+    }
+
+    /**
+     * For a backup that is not restored yet: by how many changes another one is ahead. Absent if
+     * that is of another store.
+     *
+     * @throws UnusableStoreException if it is damaged, or of a later release
+     */
+    public Optional<Long> leadOf(Path other) throws IOException {
+        if (!idOf(other).equals(idOf(directory))) {
+            return Optional.empty();
+        }
+        Inspection files = inspect(other);
+        if (files.loss().isPresent()) {
+            throw new UnusableStoreException(other + " is damaged: " + files.loss().get().damage());
+        }
+        return Optional.of(files.kept() - inspect(directory).kept());
+    }
+
+    private static Inspection inspect(Path place) throws IOException {
+        var _ = StoreFormat.read(place);
+        return Inspection.of(DataDirectory.database(place), LastSync.readFrom(place));
     }
 
     private static String idOf(Path store) throws IOException {

@@ -41,6 +41,9 @@ public final class EncryptionStart {
             }
             Optional<KeyChain> chain = rows.chain();
             if (chain.isPresent()) {
+                if (store.lostChanges().isBackup()) {
+                    requireForBackup(chain.get().needed(), present, "the store");
+                }
                 requireAll(chain.get().needed(), present, "the store");
                 layer.mark(); // a restore does not load the mark
                 if (allowsPlain) {
@@ -79,6 +82,18 @@ public final class EncryptionStart {
             directory.forEachDeletion(_ -> found.set(true));
         }
         return found.get();
+    }
+
+    /** As {@link #requireAll}, and names the way back for a backup that has outlived its key. */
+    public static void requireForBackup(List<String> needed, List<String> present, String subject) {
+        try {
+            requireAll(needed, present, subject);
+        } catch (UnusableStoreException e) {
+            throw new UnusableStoreException(
+                    e.getMessage()
+                            + ". If that key is destroyed, run 'culver restore' with --keys-from and a later backup",
+                    e);
+        }
     }
 
     /**

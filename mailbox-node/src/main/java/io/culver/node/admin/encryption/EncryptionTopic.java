@@ -40,6 +40,8 @@ public final class EncryptionTopic implements Topic {
             new Commands<>(
                     List.of(
                             EnableEncryption.class,
+                            ListLostKeys.class,
+                            RecoverKey.class,
                             RetireKey.class,
                             RotateKeys.class,
                             ShowEncryption.class),
@@ -144,7 +146,11 @@ public final class EncryptionTopic implements Topic {
         return account.equals(Encryption.INSTALLATION)
                 || core.mail().store().accountLog().head(account).isPresent()
                 || core.accounts().accounts().intents().find(account).isPresent()
-                || core.mail().owners().guard().keeps(account);
+                || isHeld(account);
+    }
+
+    boolean isHeld(AccountId account) {
+        return core.mail().owners().guard().keeps(account);
     }
 
     /** The keys that this node lacks, in words. Never blocks. */

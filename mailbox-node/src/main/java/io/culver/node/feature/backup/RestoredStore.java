@@ -177,7 +177,7 @@ public final class RestoredStore {
             Catalogue catalogue,
             Consumer<String> damage,
             Consumer<AccountPart> out) {
-        DirectoryEntry entry = find(login);
+        DirectoryEntry entry = find(accounts, login);
         AccountId account = entry.account();
         Head head =
                 store.accountLog()
@@ -208,7 +208,8 @@ public final class RestoredStore {
         }
     }
 
-    private DirectoryEntry find(LoginName login) {
+    /** Fails unless the backup has the account. */
+    public static DirectoryEntry find(AccountStore accounts, LoginName login) {
         return login.spellings().stream()
                 .flatMap(it -> accounts.directory().find(it).stream())
                 .findFirst()

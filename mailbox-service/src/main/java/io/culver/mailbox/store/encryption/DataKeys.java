@@ -5,6 +5,7 @@ import io.culver.accounts.store.Registry;
 import io.culver.mailbox.store.DataKey;
 import io.culver.mailbox.store.Encryption;
 import io.culver.mailbox.store.KeyChain;
+import io.culver.mailbox.store.KeyRecovery;
 import io.culver.model.AccountId;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
@@ -41,6 +42,7 @@ final class DataKeys implements Encryption {
     private final StoredLogs logs;
     private final Runnable mark;
     private final MissingKeys missing;
+    private volatile Optional<KeyRecovery> recovery = Optional.empty();
     private final Map<AccountId, Known> cache =
             Caffeine.newBuilder()
                     .maximumSize(CACHED)
@@ -59,6 +61,16 @@ final class DataKeys implements Encryption {
     @Override
     public MasterKeys masterKeys() {
         return config.keys();
+    }
+
+    /** To be called once, before the store is used. */
+    void recoverBy(KeyRecovery below) {
+        recovery = Optional.of(below);
+    }
+
+    @Override
+    public KeyRecovery recovery() {
+        return recovery.orElseThrow();
     }
 
     @Override

@@ -23,7 +23,7 @@ record EncryptedManifests(
         StoreMarks marks,
         RandomGenerator random)
         implements IndexManifests {
-    private static Place place(AccountId account) {
+    static Place place(AccountId account) {
         return Place.of(
                 Place.Kind.MANIFEST,
                 Encryption.INSTALLATION,

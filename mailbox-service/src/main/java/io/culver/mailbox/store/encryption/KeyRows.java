@@ -8,6 +8,7 @@ import io.culver.mailbox.store.KeyChain;
 import io.culver.mailbox.store.encryption.codec.KeyCodec;
 import io.culver.model.AccountId;
 import io.culver.model.Cause;
+import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Octets;
 import io.culver.storage.codec.MasterKeys;
@@ -84,7 +85,48 @@ public record KeyRows(Registry registry, MasterKeys masters, RandomGenerator ran
         return row(account).map(it -> KeyCodec.decodeKey(account, it.value()));
     }
 
-    private Optional<Registry.Row> row(AccountId account) {
+    /** Absent also if the row is damaged. */
+    public Optional<DataKey> findSound(AccountId account) {
+        return row(account).flatMap(it -> sound(account, it));
+    }
+
+    /** Absent also if the chain is damaged. */
+    public Optional<KeyChain> soundChain() {
+        return sound(this::chain).flatMap(it -> it);
+    }
+
+    static Optional<DataKey> sound(AccountId account, Registry.Row row) {
+        return sound(() -> KeyCodec.decodeKey(account, row.value()));
+    }
+
+    /** Absent if the row is damaged. That of a later release is not. */
+    public static <T> Optional<T> sound(Supplier<T> row) {
+        try {
+            return Optional.of(row.get());
+        } catch (MailException failure) {
+            failure.rethrowUnless(MailError.CORRUPTION);
+            if (failure.has(Cause.NEWER_FORMAT)) {
+                throw failure;
+            }
+            return Optional.empty();
+        }
+    }
+
+    /** Adds, replaces or deletes a row, which may be damaged. Returns false if it has changed. */
+    boolean exchange(AccountId account, Optional<Registry.Row> expected, Optional<DataKey> next) {
+        if (next.isEmpty()) {
+            return expected.map(registry::delete).orElse(true);
+        }
+        Octets value = KeyCodec.encode(next.get());
+        if (expected.isPresent()) {
+            return expected.get().value().equals(value) || registry.replace(expected.get(), value);
+        }
+        return registry.add(
+                new Registry.Row(
+                        CoreSections.DATA_KEY.of(account).text(), account.toString(), value));
+    }
+
+    Optional<Registry.Row> row(AccountId account) {
         return registry.find(CoreSections.DATA_KEY.of(account).text(), account.toString());
     }
 
@@ -117,11 +159,7 @@ public record KeyRows(Registry registry, MasterKeys masters, RandomGenerator ran
                         usedFrom,
                         hasPlainData,
                         Optional.empty());
-        return registry.add(
-                new Registry.Row(
-                        CoreSections.DATA_KEY.of(account).text(),
-                        account.toString(),
-                        KeyCodec.encode(stored)));
+        return exchange(account, Optional.empty(), Optional.of(stored));
     }
 
     /** Changes an account's row atomically, and returns the result; absent if it has none. */
@@ -158,7 +196,7 @@ public record KeyRows(Registry registry, MasterKeys masters, RandomGenerator ran
         return key.withForms(forms);
     }
 
-    private Octets encrypt(AccountId account, Octets key, String master) {
+    Octets encrypt(AccountId account, Octets key, String master) {
         return masters.find(master)
                 .orElseThrow(() -> missing(List.of(master)))
                 .seal(key.asReadOnlyBuffer(), place(account), random);
@@ -166,6 +204,16 @@ public record KeyRows(Registry registry, MasterKeys masters, RandomGenerator ran
 
     /** Fails with {@code UNAVAILABLE} unless a master key opens it. */
     Octets decrypt(DataKey key) {
+        return open(key).orElseThrow(() -> missing(key.forms().keySet()));
+    }
+
+    /** Absent unless a master key opens it. */
+    public Optional<Octets> open(DataKey key) {
+        return open(key, masters);
+    }
+
+    /** The same with other master keys. */
+    public static Optional<Octets> open(DataKey key, MasterKeys masters) {
         for (Map.Entry<String, Octets> form : key.forms().entrySet()) {
             Optional<Octets> plain =
                     masters.find(form.getKey())
@@ -176,10 +224,10 @@ public record KeyRows(Registry registry, MasterKeys masters, RandomGenerator ran
                                             form.getValue().size(),
                                             place(key.account())));
             if (plain.isPresent()) {
-                return plain.get();
+                return plain;
             }
         }
-        throw missing(key.forms().keySet());
+        return Optional.empty();
     }
 
     /** Callers may show the text to users. */

@@ -46,6 +46,7 @@ public final class StoreCipher {
      */
     public Store above(Store stored) {
         AccountStore accounts = stored.accounts();
+        keys.recoverBy(new StoredKeyRecovery(config, stored, accounts));
         var registry =
                 new EncryptedRegistry(
                         accounts.registry(),

@@ -1,0 +1,356 @@
+package io.culver.standalone.operator;
+
+import static io.culver.standalone.operator.EncryptionContract.LONG;
+import static io.culver.standalone.operator.EncryptionContract.add;
+import static io.culver.standalone.operator.EncryptionContract.append;
+import static io.culver.standalone.operator.EncryptionContract.assertHas;
+import static io.culver.standalone.operator.EncryptionContract.assertSays;
+import static io.culver.standalone.operator.EncryptionContract.deliver;
+import static io.culver.standalone.operator.EncryptionContract.erase;
+import static io.culver.standalone.operator.EncryptionContract.keyOf;
+import static io.culver.standalone.operator.MasterKeyFile.fingerprint;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.culver.accounts.store.Registry;
+import io.culver.file.PrivateFiles;
+import io.culver.mailbox.store.Encryption;
+import io.culver.mailbox.store.Store;
+import io.culver.mailbox.store.embedded.EmbeddedStore;
+import io.culver.mailbox.store.encryption.KeyRows;
+import io.culver.mailbox.store.encryption.codec.KeyCodec;
+import io.culver.model.AccountId;
+import io.culver.model.Octets;
+import io.culver.standalone.Commands;
+import io.culver.storage.codec.MasterKeys;
+import io.culver.storage.codec.SealingKeys;
+import io.culver.storage.embedded.EmbeddedConfig;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Keys come back from backups of the embedded store. */
+@Tag("slow")
+@Timeout(300)
+class KeyRecoveryTest {
+    @TempDir private Path folder;
+
+    private final Desk.AheadClock clock = new Desk.AheadClock();
+    private MasterKeyFile masters;
+
+    @BeforeEach
+    void writeKeys() throws IOException {
+        masters = new MasterKeyFile(folder.resolve("master-keys"));
+        Files.writeString(
+                folder.resolve("culver.yml"),
+                "culver.mailbox.master-keys: " + folder.resolve("master-keys"));
+    }
+
+    private String[] settings() {
+        return masters.settings(true, "objects.round=1d", "holds.four-eyes=false");
+    }
+
+    private Site open(String name) throws IOException {
+        return new Site(folder.resolve(name), clock, settings());
+    }
+
+    private Path backUp(Site site, String name) throws IOException {
+        clock.advance(Duration.ofSeconds(1));
+        Path backup = Files.createDirectories(folder.resolve("backups")).resolve(name);
+        site.must("backup " + backup);
+        return backup;
+    }
+
+    /** The guide's rotation, with the destruction of the former key. Returns its backup. */
+    private Path rotate(Site site, String name) throws IOException {
+        int former = masters.numbers().getFirst();
+        masters.addKey();
+        site.must(masters.rotate());
+        Path backup = backUp(site, name);
+        site.must("encryption retire " + fingerprint(former));
+        masters.set(masters.numbers().subList(0, 1));
+        site.restart(settings());
+        return backup;
+    }
+
+    /** Changes rows while no node runs, as one would store its cached key again. */
+    private void change(Site site, Consumer<Store> change) throws IOException {
+        site.restartAfter(() -> {
+            try (Store store =
+                    EmbeddedStore.open(EmbeddedConfig.in(site.data().resolve("store")))) {
+                change.accept(store);
+            }
+        });
+    }
+
+    private void lose(Site site, AccountId... accounts) throws IOException {
+        List<Registry.Row> rows =
+                Stream.of(accounts).map(it -> keyOf(site, it).orElseThrow()).toList();
+        change(
+                site,
+                store -> rows.forEach(it -> assertTrue(store.accounts().registry().delete(it))));
+    }
+
+    static Set<String> forms(Site site, AccountId account) {
+        return KeyCodec.decodeKey(account, keyOf(site, account).orElseThrow().value())
+                .forms()
+                .keySet();
+    }
+
+    static void assertRefused(Site site, AccountId account, String arguments, String cause) {
+        Optional<Registry.Row> before = keyOf(site, account);
+        Site.Ended ended = site.run("encryption recover-key " + arguments);
+        assertEquals(1, ended.exit(), ended.output());
+        assertSays(cause, ended.output());
+        assertEquals(before, keyOf(site, account));
+    }
+
+    private String restore(int exit, Path data, Path backup, String... options) {
+        Stream<String> words =
+                Stream.of(
+                        "restore",
+                        backup.toString(),
+                        "--data=" + data,
+                        "--config=" + folder.resolve("culver.yml"));
+        return Commands.output(
+                exit, Stream.concat(words, Stream.of(options)).toArray(String[]::new));
+    }
+
+    /** Returns what the command has printed. The former store is lost. */
+    private String restore(Site site, Path backup, String... options) throws IOException {
+        var said = new StringBuilder();
+        site.restartAfter(() -> {
+            PrivateFiles.deleteDirectory(site.data().resolve("store"));
+            said.append(restore(0, site.data(), backup, options));
+        });
+        return said.toString();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"deleted", "damaged", "wrong"})
+    void aKeyReturnsFromBeforeItsMasterKeyWasRetired(String loss) throws IOException {
+        try (Site site = open("a")) {
+            AccountId ada = add(site, "ada");
+            Path old = backUp(site, "old");
+            var _ = rotate(site, "later");
+            append(site, "ada", "second");
+            Registry.Row right = keyOf(site, ada).orElseThrow();
+            change(site, store -> spoil(store, right, loss));
+            assertTrue(deliver(site, "ada", "deferred").startsWith("4"));
+
+            assertRefused(site, ada, "ada --from=" + old, "needs master key " + fingerprint(1));
+            Path safe = Files.writeString(folder.resolve("safe"), MasterKeyFile.key(1));
+            String command =
+                    "encryption recover-key ada --from=%s --safe-copy=%s".formatted(old, safe);
+            assertSays("ada: its data key is back", site.must(command));
+
+            assertTrue(deliver(site, "ada", "third").startsWith("250"));
+            assertHas(site, "ada", "first", "second", "third");
+            assertEquals(Set.of(fingerprint(2)), forms(site, ada));
+            site.must("encryption status");
+            Optional<Registry.Row> recovered = keyOf(site, ada);
+            assertSays("works, and stays", site.must(command));
+            assertEquals(recovered, keyOf(site, ada));
+        }
+    }
+
+    private void spoil(Store store, Registry.Row key, String loss) {
+        Registry registry = store.accounts().registry();
+        assertTrue(
+                loss.equals("damaged")
+                        ? registry.replace(key, Octets.wrap(new byte[9]))
+                        : registry.delete(key));
+        if (loss.equals("wrong")) {
+            SealingKeys file = SealingKeys.parse(List.of(MasterKeyFile.key(2)), new SecureRandom());
+            var rows = new KeyRows(registry, new MasterKeys(() -> file), new SecureRandom());
+            assertTrue(
+                    rows.add(
+                            new AccountId(UUID.fromString(key.name())),
+                            rows.chain().orElseThrow(),
+                            Instant.EPOCH,
+                            false));
+        }
+    }
+
+    @Test
+    void allKeysThatABackupHasReturnAtOnce() throws IOException {
+        try (Site site = open("a")) {
+            AccountId ada = add(site, "ada");
+            AccountId bob = add(site, "bob");
+            Path script = Files.writeString(folder.resolve("script"), "keep;");
+            site.must("sieve put-global before " + script);
+            Path backup = backUp(site, "old");
+            AccountId cy = add(site, "cy");
+            site.must("account delete bob");
+            Path later = backUp(site, "later");
+            lose(site, ada, bob, cy, Encryption.INSTALLATION);
+
+            Site.Ended ended = site.run("encryption recover-key --all --from=" + backup);
+
+            assertEquals(1, ended.exit());
+            Stream.of("ada", "bob", "the installation")
+                    .forEach(it -> assertSays(it + ": its data key is back", ended.output()));
+            assertSays(
+                    "cy: not recovered from " + backup + ": the backup has no intact data key",
+                    ended.output());
+            assertTrue(keyOf(site, cy).isEmpty());
+
+            Path printed =
+                    Files.write(
+                            folder.resolve("printed"),
+                            Commands.run(
+                                    0, "encryption", "recover-key", "--print", "--from=" + later));
+            Path cut =
+                    Files.writeString(
+                            folder.resolve("cut"),
+                            Files.readString(printed).replace("\nend\n", "\n"));
+            assertSays(
+                    "are cut off",
+                    Commands.output(
+                            1,
+                            "encryption",
+                            "recover-key",
+                            "cy",
+                            "--from=" + cut,
+                            "--data=" + site.data()));
+            site.must("encryption recover-key %s --from=%s".formatted(cy, printed));
+            site.must("account undelete bob");
+            assertTrue(deliver(site, "ada", "second").startsWith("250"));
+            assertHas(site, "ada", "first", "second");
+            Stream.of("bob", "cy").forEach(it -> assertHas(site, it, "first"));
+            assertSays(
+                    "no data key is missing",
+                    site.must("encryption recover-key --all --from=" + backup));
+        }
+    }
+
+    @Test
+    void anotherKeyIsRefusedAndAnErasedOneStaysAway() throws IOException {
+        try (Site site = open("a");
+                Site other = open("b")) {
+            AccountId ada = add(site, "ada");
+            AccountId bob = add(site, "bob");
+            site.must(
+                    "sieve put-global before "
+                            + Files.writeString(folder.resolve("script"), "keep;"));
+            Path pack = folder.resolve("pack");
+            site.must("account pack ada " + pack);
+            other.must("account unpack " + pack);
+            Path foreign = backUp(other, "foreign");
+            Path own = backUp(site, "own");
+            assertSays(
+                    "works, and stays", site.must("encryption recover-key ada --from=" + foreign));
+
+            erase(site, "bob");
+            clock.advance(LONG);
+            var _ = rotate(site, "later");
+            masters.set(List.of(2, 1));
+            lose(site, ada, Encryption.INSTALLATION);
+
+            assertRefused(
+                    site,
+                    ada,
+                    "ada --from=" + foreign,
+                    "ada: not recovered from " + foreign + ": the backup has another key");
+            assertRefused(
+                    site,
+                    Encryption.INSTALLATION,
+                    "--installation --from=" + foreign,
+                    "the backup has another key");
+            assertRefused(site, bob, bob + " --from=" + own, "it is erased");
+            assertRefused(site, bob, "nobody --from=" + own, "there is no account nobody");
+            assertSays(
+                    "is no finished backup",
+                    Commands.output(
+                            1,
+                            "encryption",
+                            "recover-key",
+                            "ada",
+                            "--from=" + folder,
+                            "--data=" + site.data()));
+            site.must("encryption recover-key --all --from=" + own);
+            assertHas(site, "ada", "first");
+            assertTrue(keyOf(site, bob).isEmpty());
+        }
+    }
+
+    @Test
+    void keysOfAnEarlierOrForeignBackupAreRefusedBeforeAnyChange() throws IOException {
+        try (Site site = open("a");
+                Site other = open("b")) {
+            var _ = add(site, "ada");
+            Path first = backUp(site, "first");
+            append(site, "ada", "second");
+            Path second = backUp(site, "second");
+            Path foreign = backUp(other, "foreign");
+            Path third = rotate(site, "third");
+            Path data = folder.resolve("c");
+
+            assertSays("store exists", restore(1, site.data(), first, "--keys-from=" + third));
+            assertSays(
+                    first + " is not later than " + second,
+                    restore(1, data, second, "--keys-from=" + first));
+            assertSays(
+                    foreign + " is a backup of another store",
+                    restore(1, data, first, "--keys-from=" + foreign));
+            assertSays("is no finished backup", restore(1, data, first, "--keys-from=" + folder));
+            assertSays(
+                    "master key " + fingerprint(1),
+                    restore(1, data, first, "--keys-from=" + second));
+            assertFalse(Files.exists(data));
+
+            Files.writeString(
+                    Files.createDirectories(data.resolve("store.part")).resolve("FORMAT"),
+                    "of a killed restore");
+            var _ = restore(0, data, first, "--keys-from=" + third);
+            assertFalse(Files.exists(data.resolve("store.part")));
+        }
+        try (Site restored = open("c")) {
+            restored.must("cluster adopt --rehearsal");
+            assertHas(restored, "ada", "first");
+        }
+    }
+
+    @Test
+    void aBackupFromBeforeEncryptionGetsTheKeysForNewMail() throws IOException {
+        try (Site site = new Site(folder.resolve("a"), clock)) {
+            var _ = add(site, "ada");
+            Path plain = backUp(site, "plain");
+            append(site, "ada", "second");
+            assertSays(
+                    "has no keys",
+                    restore(
+                            1,
+                            folder.resolve("c"),
+                            plain,
+                            "--keys-from=" + backUp(site, "also-plain")));
+            site.restart(masters.settings(false));
+            site.must(masters.enable());
+            Path later = backUp(site, "later");
+
+            assertSays("is not encrypted", restore(site, plain, "--keys-from=" + later));
+
+            site.must("cluster adopt");
+            append(site, "ada", "third");
+            assertHas(site, "ada", "first", "third");
+            assertSays("accounts with plain data: 1 of 1", site.must("encryption status"));
+        }
+    }
+}
