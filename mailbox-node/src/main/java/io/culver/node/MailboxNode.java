@@ -229,7 +229,12 @@ public final class MailboxNode implements AutoCloseable {
                         new StandbyTopic.Neighbours(access, events, tasks, transfers, past));
         holds = newHoldTopic(site);
         var due = new DueEncryption(core, settings.allowsPlainStore(), sites::servesNoUsers);
-        var around = new EncryptionTopic.Neighbours(site::hasPlainStandby, this::openMatters, due);
+        var around =
+                new EncryptionTopic.Neighbours(
+                        site::hasPlainStandby,
+                        this::openMatters,
+                        () -> Stream.concat(tasks.sections(), files.files().sections()),
+                        due);
         encryption = new EncryptionTopic(core, around);
         dispatcher.checkBy(sites::check);
         dispatcher.checkBy(backups::check);

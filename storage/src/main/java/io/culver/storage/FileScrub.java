@@ -3,7 +3,6 @@ package io.culver.storage;
 import java.time.Instant;
 
 /** Rewrites the files of a store, so that they no longer have deleted or overwritten data. */
-@FunctionalInterface
 public interface FileScrub {
     /**
      * Scrubs if the interval has passed since the last scrub began, or since the first call. May
@@ -13,4 +12,7 @@ public interface FileScrub {
      * @return whether it was due
      */
     boolean runIfDue(Instant now);
+
+    /** Scrubs now, but only the files with the registry, which have no messages. Fails likewise. */
+    void runOnRegistry();
 }

@@ -3,6 +3,7 @@ package io.culver.standalone.past;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertIterableEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.model.LoginName;
@@ -20,6 +21,7 @@ import io.culver.standalone.whole.CulverProcess;
 import io.culver.testkit.EarlierVersion;
 import io.culver.testkit.cassandra.CassandraNode;
 import io.culver.testkit.imap.ImapClient;
+import io.culver.testkit.proof.Proof;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -43,6 +45,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.zip.CRC32;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -128,6 +131,70 @@ class PastEncryptionIT {
         assertWhole(site, RecordJson.readResult(Contents.class, Files.readString(contents)));
     }
 
+    /**
+     * With the real program. Each site has master keys of its own, and destroys the retired ones.
+     */
+    @Test
+    @Proof
+    void aStoreIsUpgradedAndRotatedTwiceAndItsStandbyTakesOver() throws Exception {
+        EarlierVersion last = EarlierVersion.SEVENTH;
+        Path credentials = Files.writeString(folder.resolve("credential-keys"), KeyedSite.newKey());
+        var primary =
+                new KeyedSite(
+                        folder,
+                        "primary",
+                        credentials,
+                        Map.of("jmap.enabled", true, "jmap.port", jmapPort));
+        var standby = new KeyedSite(folder, "standby", credentials, Map.of());
+        SecondFactorUsers users;
+        Contents contents;
+        try (CulverProcess earlier = primary.site.start(last);
+                CulverProcess earlierStandby = standby.site.start(last)) {
+            users = SecondFactorUsers.add(primary.site, last);
+            standby.site.follow(primary.site, last);
+            standby.site.awaitAllChanges();
+            contents = write(last, primary.site, earlier);
+            earlierStandby.stop();
+        }
+        try (standby;
+                primary) {
+            standby.restart();
+            primary.restart();
+            primary.rotate();
+            primary.backUp();
+            String refusal =
+                    String.valueOf(assertThrows(Throwable.class, primary::retire).getMessage());
+            assertTrue(
+                    refusal.contains("task " + contents.export())
+                            && refusal.contains("finalize-upgrade"),
+                    refusal);
+
+            standby.site.awaitAllChanges();
+            standby.site.run("cluster", "finalize-upgrade");
+            standby.site.awaitAllChanges();
+            primary.site.run("cluster", "finalize-upgrade");
+            primary.retire();
+            primary.rotate();
+            primary.backUp();
+            primary.retire();
+            assertServes(primary.site, contents, 2 + SecondFactorUsers.COUNT);
+
+            standby.rotate();
+            standby.retire();
+            standby.site.awaitAllChanges();
+            List<String> imported = ShownMail.messagesOf(primary.site.imap, PastMail.BOB);
+            primary.site.run("site", "demote");
+            standby.site.run("site", "promote");
+            primary.close();
+
+            users.assertLogInAt(standby.site);
+            assertIterableEquals(
+                    contents.mail(), ShownMail.messagesOf(standby.site.imap, PastMail.ALICE));
+            assertIterableEquals(imported, ShownMail.messagesOf(standby.site.imap, PastMail.BOB));
+            standby.site.run("account", "verify", "--all", "--content");
+        }
+    }
+
     private PastSite site(EarlierVersion version, Map<String, Object> store) throws IOException {
         Path keys = version.recorded("master-keys");
         if (Files.notExists(keys) && version.isRewritten()) {
@@ -144,9 +211,15 @@ class PastEncryptionIT {
 
     private void assertWhole(PastSite site, Contents contents)
             throws IOException, InterruptedException {
-        try (CulverServer _ = site.startAt(contents.killed().plus(OUTAGE));
-                AdministrationClient client = AdministrationClient.open(site.data)) {
+        try (CulverServer _ = site.startAt(contents.killed().plus(OUTAGE))) {
             PastSite.assertNotFinalized(site.data);
+            assertServes(site, contents, 2);
+        }
+    }
+
+    private void assertServes(PastSite site, Contents contents, int accounts)
+            throws IOException, InterruptedException {
+        try (AdministrationClient client = AdministrationClient.open(site.data)) {
             assertIterableEquals(contents.mail(), ShownMail.messagesOf(site.imap, PastMail.ALICE));
             assertEquals(FILE, new String(download(client, contents.file()), UTF_8));
             assertEquals(BLOB, send(jmap(contents.blob())));
@@ -164,7 +237,7 @@ class PastEncryptionIT {
             }
 
             String status = site.run("encryption", "status");
-            assertTrue(status.contains("accounts with plain data: 0 of 2"), status);
+            assertTrue(status.contains("accounts with plain data: 0 of " + accounts), status);
             site.run("account", "verify", "--all", "--content");
         }
     }
@@ -175,8 +248,15 @@ class PastEncryptionIT {
 
     private Contents write(EarlierVersion version, PastSite site)
             throws IOException, InterruptedException {
-        try (CulverProcess earlier = site.start(version);
-                AdministrationClient client = AdministrationClient.open(site.data)) {
+        try (CulverProcess earlier = site.start(version)) {
+            return write(version, site, earlier);
+        }
+    }
+
+    /** Ends by killing the process. */
+    private Contents write(EarlierVersion version, PastSite site, CulverProcess earlier)
+            throws IOException, InterruptedException {
+        try (AdministrationClient client = AdministrationClient.open(site.data)) {
             new PastMail(site.imap, client).fillAlice();
             site.run(
                     version,

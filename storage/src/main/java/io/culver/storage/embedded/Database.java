@@ -75,7 +75,7 @@ public final class Database implements AutoCloseable {
                         cleaner,
                         guard,
                         this::isStopped,
-                        () -> new Scrub(rocks, live, room, () -> write(RocksWriter.NO_CHANGE)));
+                        it -> new Scrub(rocks, it, live, room, () -> write(RocksWriter.NO_CHANGE)));
     }
 
     /**

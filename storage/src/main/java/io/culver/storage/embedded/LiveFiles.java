@@ -22,6 +22,18 @@ record LiveFiles(Rocks rocks, Path directory, DamagedFiles damaged) {
                 .toList();
     }
 
+    List<Path> of(List<ColumnFamily> families) throws RocksDBException, IOException {
+        if (families.size() == ColumnFamily.values().length) {
+            return all(); // also a blob file whose damaged header names no family
+        }
+        List<Path> found = new ArrayList<>();
+        for (ColumnFamily family : families) {
+            tables(family).forEach(it -> found.add(path(it.fileName())));
+            found.addAll(blobs(family));
+        }
+        return found;
+    }
+
     private Stream<LiveFileMetaData> tables(ColumnFamily family) {
         return rocks.db().getLiveFilesMetaData().stream()
                 .filter(it -> Arrays.equals(it.columnFamilyName(), family.storedName()));

@@ -29,6 +29,7 @@ final class Scrub implements AutoCloseable {
     private static final int MANIFEST_GROWTH_PERCENT = 500;
 
     private final Rocks rocks;
+    private final List<ColumnFamily> families;
     private final LiveFiles files;
     private final DiskRoom room;
     private final Runnable touch;
@@ -45,10 +46,17 @@ final class Scrub implements AutoCloseable {
     /**
      * Changes nothing yet.
      *
+     * @param families those whose tables and blob files it rewrites
      * @param touch writes a change without effect
      */
-    Scrub(Rocks rocks, LiveFiles files, DiskRoom room, Runnable touch) {
+    Scrub(
+            Rocks rocks,
+            List<ColumnFamily> families,
+            LiveFiles files,
+            DiskRoom room,
+            Runnable touch) {
         this.rocks = rocks;
+        this.families = families;
         this.files = files;
         this.room = room;
         this.touch = touch;
@@ -61,7 +69,7 @@ final class Scrub implements AutoCloseable {
             requireRoom();
             requireSoundFiles();
             flush();
-            for (ColumnFamily family : ColumnFamily.values()) {
+            for (ColumnFamily family : families) {
                 if (!files.areCompact(family)) {
                     compact(family);
                 }
@@ -76,18 +84,19 @@ final class Scrub implements AutoCloseable {
         }
     }
 
-    private void requireRoom() throws RocksDBException {
+    private void requireRoom() throws RocksDBException, IOException {
         long spare = room.spare();
         leastFree = room.free() - spare;
-        long shared = LiveFiles.size(files.all().stream().filter(LiveFiles::isShared).toList());
+        long shared =
+                LiveFiles.size(files.of(families).stream().filter(LiveFiles::isShared).toList());
         if (room.isShort() || shared > spare / 2) {
             throw noRoom();
         }
     }
 
     /** After a compaction that meets damage, RocksDB refuses all writes. */
-    private void requireSoundFiles() throws RocksDBException {
-        for (Path file : files.all()) {
+    private void requireSoundFiles() throws RocksDBException, IOException {
+        for (Path file : files.of(families)) {
             if (isCancelled) {
                 throw noRoom();
             }

@@ -9,8 +9,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
+import java.util.List;
 import java.util.function.BooleanSupplier;
-import java.util.function.Supplier;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,14 +27,14 @@ final class ScrubSchedule implements FileScrub {
     private final DiskCleaner cleaner;
     private final RocksGuard guard;
     private final BooleanSupplier isStopped;
-    private final Supplier<Scrub> scrubs;
+    private final Function<List<ColumnFamily>, Scrub> scrubs;
 
     ScrubSchedule(
             EmbeddedConfig config,
             DiskCleaner cleaner,
             RocksGuard guard,
             BooleanSupplier isStopped,
-            Supplier<Scrub> scrubs) {
+            Function<List<ColumnFamily>, Scrub> scrubs) {
         this.mark = config.directory().resolve("SCRUBBED");
         this.interval = config.scrubInterval();
         this.cleaner = cleaner;
@@ -56,12 +57,21 @@ final class ScrubSchedule implements FileScrub {
             return false;
         }
         log.atInfo().log("Scrubbing the store's files of deleted data");
-        try (Scrub scrub = scrubs.get()) {
-            cleaner.run(scrub, isStopped);
-        }
+        run(List.of(ColumnFamily.values()));
         guard.ifOpen(() -> note(now));
         log.atInfo().addKeyValue("deleted_before", now).log("Store's files are scrubbed");
         return true;
+    }
+
+    @Override
+    public void runOnRegistry() {
+        run(List.of(ColumnFamily.DEFAULT));
+    }
+
+    private synchronized void run(List<ColumnFamily> families) {
+        try (Scrub scrub = scrubs.apply(families)) {
+            cleaner.run(scrub, isStopped);
+        }
     }
 
     private Instant last() {

@@ -11,12 +11,15 @@ import io.culver.mailbox.store.encryption.KeyRows;
 import io.culver.model.AccountId;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
+import io.culver.model.Release;
 import io.culver.model.time.Clocks;
 import io.culver.model.time.SteadyClock;
 import io.culver.node.admin.lastbackup.LastBackup;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Commands;
+import io.culver.node.frame.api.PassingSection;
 import io.culver.node.frame.api.Topic;
+import io.culver.storage.Disk;
 import io.culver.storage.codec.MasterKeys;
 import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.Tags;
@@ -31,6 +34,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -57,6 +61,7 @@ public final class EncryptionTopic implements Topic {
     public record Neighbours(
             BooleanSupplier hasPlainStandby,
             Supplier<List<String>> openMatters,
+            Supplier<Stream<PassingSection>> passing,
             DueEncryption due) {}
 
     private final MailboxService core;
@@ -109,6 +114,16 @@ public final class EncryptionTopic implements Topic {
 
     KeyChecks checks() {
         return new KeyChecks(rows, core.node().peers());
+    }
+
+    DependentRows dependentRows() {
+        boolean isFinalized = !core.mail().store().marks().release().isBefore(Release.V0_8);
+        return new DependentRows(
+                layer().passing(), neighbours.passing().get().toList(), isFinalized);
+    }
+
+    Disk disk() {
+        return core.mail().store().disk();
     }
 
     Walks walks() {

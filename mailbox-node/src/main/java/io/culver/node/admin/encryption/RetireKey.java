@@ -2,7 +2,9 @@ package io.culver.node.admin.encryption;
 
 import io.culver.mailbox.store.DataKey;
 import io.culver.mailbox.store.KeyChain;
+import io.culver.mailbox.store.encryption.KeyForms;
 import io.culver.model.AccountId;
+import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.node.frame.api.Argument;
 import io.culver.node.frame.api.Call;
@@ -11,6 +13,7 @@ import io.culver.node.frame.api.Operation;
 import io.culver.node.frame.api.Output;
 import io.culver.node.frame.api.Right;
 import io.culver.node.frame.api.WrongUsage;
+import io.culver.storage.FileScrub;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -19,8 +22,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
-/** The only code that deletes data keys. It checks all of them before it deletes the first. */
+/**
+ * The only code that deletes data keys. It checks all of them before it changes the first.
+ * Afterwards no row needs the master key, and it opens none. ADR 0132
+ */
 @Description(
         name = "encryption retire",
         audit = "retire-master-key",
@@ -29,7 +36,7 @@ import java.util.function.Supplier;
         reportsProgress = true,
         atStandby = true,
         text = {
-            "Ends the use of an older master key, and deletes the keys of erased accounts that only it opens.",
+            "Ends the use of an older master key, so that it opens nothing in the store, and deletes the keys of erased accounts that only it opens.",
             "Once you destroy the key, those accounts are unreadable in every backup, and backups from before the rotation are unreadable for all."
         })
 public record RetireKey(
@@ -39,6 +46,9 @@ public record RetireKey(
                 String fingerprint)
         implements Operation.WithProgress<EncryptionTopic, RetireKey.Retired> {
     public static final String PATTERN = "[0-9a-f]{16}";
+
+    /** The tasks and files that a refusal names. */
+    private static final int NAMED = 10;
 
     public RetireKey {
         if (!fingerprint.matches(PATTERN)) {
@@ -53,13 +63,19 @@ public record RetireKey(
      * @param notes about erased accounts that stay readable somewhere, each reported once
      * @param rotated only backups that began later can do without the key
      * @param openMatters of legal holds
+     * @param leftInFiles why the store's files still have old rows that the key opens
      */
     public record Retired(
             boolean isDone,
             long deleted,
             List<AccountNote> notes,
             Instant rotated,
-            List<String> openMatters) {}
+            List<String> openMatters,
+            Optional<String> leftInFiles) {
+        static Retired soFar(long deleted, List<AccountNote> notes, Instant rotated) {
+            return new Retired(false, deleted, notes, rotated, List.of(), Optional.empty());
+        }
+    }
 
     /** What the retirement does to one data key. */
     private record Verdict(Optional<DataKey> toDelete, Optional<AccountNote> note) {
@@ -103,7 +119,9 @@ public record RetireKey(
             throw KeyChecks.refusal(
                     "this store may lack legal holds, as it was restored or promoted less than a week ago, or is a copy");
         }
-        if (topic.lastBackup().filter(rotated::isBefore).isEmpty()) {
+        Optional<Instant> backup = topic.lastBackup();
+        boolean isStandbyWithoutBackups = backup.isEmpty() && topic.copy().isHeld();
+        if (!isStandbyWithoutBackups && backup.filter(rotated::isBefore).isEmpty()) {
             throw KeyChecks.refusal(
                     "no backup has begun since the rotation at %s, so each needs an older key: take one first",
                     rotated.truncatedTo(ChronoUnit.SECONDS));
@@ -117,6 +135,64 @@ public record RetireKey(
         EncryptionTopic topic = EncryptionTopic.ofOperator(on);
         KeyChain chain = checked(topic);
         Instant rotated = chain.rotated().orElseThrow();
+        DependentRows dependent = topic.dependentRows();
+        requireConvertible(topic, dependent, rotated);
+        Runnable step = () -> progress.accept(Retired.soFar(0, List.of(), rotated));
+        List<Verdict> verdicts = judgeAll(topic, chain, step);
+
+        boolean hasConverted = dependent.convert(chain);
+        long deleted = 0;
+        for (Verdict verdict : verdicts) {
+            verdict.toDelete.ifPresent(it -> delete(topic, it));
+            deleted += verdict.toDelete.isPresent() ? 1 : 0;
+            progress.accept(Retired.soFar(deleted, verdict.note.stream().toList(), rotated));
+        }
+        Retired soFar = Retired.soFar(deleted, List.of(), rotated);
+        // First, so that the status never calls a key retired that still opens the rows.
+        dropForms(topic, retiredIn(chain), () -> progress.accept(soFar));
+        // A writer that does not see this change has written before the second walk.
+        dropForms(topic, topic.rows().changeChain(this::retiredIn), () -> progress.accept(soFar));
+        return new Retired(
+                true,
+                deleted,
+                List.of(),
+                hasConverted ? topic.now() : rotated,
+                topic.neighbours().openMatters().get(),
+                scrub(topic));
+    }
+
+    private KeyChain retiredIn(KeyChain chain) {
+        return chain.keys().contains(fingerprint) ? chain.retiring(fingerprint) : chain;
+    }
+
+    private void requireConvertible(
+            EncryptionTopic topic, DependentRows dependent, Instant rotated) {
+        List<DependentRows.Row> rows = dependent.needing(fingerprint);
+        List<DependentRows.Row> locked = rows.stream().filter(DependentRows.Row::isLocked).toList();
+        // Later they are given up: they would have expired, and the key may be destroyed.
+        if (!locked.isEmpty() && !topic.steady().isOlder(rotated, RotateKeys.UNUSED)) {
+            throw KeyChecks.refusal(
+                    "master key %s is missing, and these may need it: %s; add it to the nodes' file, or wait until %s",
+                    fingerprint,
+                    named(locked),
+                    rotated.plus(RotateKeys.UNUSED).truncatedTo(ChronoUnit.SECONDS));
+        }
+        if (!dependent.isFinalized() && rows.size() > locked.size()) {
+            throw KeyChecks.refusal(
+                    "these need master key %s until the upgrade is finalized: %s; run 'culver cluster finalize-upgrade' and then this command, or wait until they expire, at most a week after the last task has ended",
+                    fingerprint, named(rows));
+        }
+    }
+
+    private static String named(List<DependentRows.Row> rows) {
+        return rows.stream()
+                        .limit(NAMED)
+                        .map(DependentRows.Row::label)
+                        .collect(Collectors.joining(", "))
+                + (rows.size() > NAMED ? " and " + (rows.size() - NAMED) + " more" : "");
+    }
+
+    private List<Verdict> judgeAll(EncryptionTopic topic, KeyChain chain, Runnable step) {
         List<Verdict> verdicts = new ArrayList<>();
         Set<AccountId> unremoved = topic.walks().deleted();
         topic.walks()
@@ -126,20 +202,45 @@ public record RetireKey(
                                         .or(() -> ifAmong(unremoved, account)),
                         batch -> {
                             batch.forEach(it -> it.ifPresent(verdicts::add));
-                            progress.accept(new Retired(false, 0, List.of(), rotated, List.of()));
+                            step.run();
                         });
-        long deleted = 0;
-        for (Verdict verdict : verdicts) {
-            verdict.toDelete.ifPresent(it -> delete(topic, it));
-            deleted += verdict.toDelete.isPresent() ? 1 : 0;
-            progress.accept(
-                    new Retired(
-                            false, deleted, verdict.note.stream().toList(), rotated, List.of()));
+        return verdicts;
+    }
+
+    private static void dropForms(EncryptionTopic topic, KeyChain chain, Runnable step) {
+        chain.retired().forEach(topic.layer().passing()::delete);
+        topic.walks()
+                .keys((account, row) -> dropForms(topic, chain, account, row), _ -> step.run());
+    }
+
+    /** Returns whether the row had any. A damaged one has been named already. */
+    private static boolean dropForms(
+            EncryptionTopic topic, KeyChain chain, AccountId account, Supplier<DataKey> row) {
+        try {
+            if (KeyForms.hasRetired(row.get(), chain)) {
+                KeyForms.dropRetired(topic.rows(), account, chain);
+                return true;
+            }
+        } catch (MailException failure) {
+            failure.rethrowUnless(MailError.CORRUPTION);
+            if (!topic.needsKey(account)) {
+                KeyForms.deleteIfDamaged(topic.rows(), account);
+            }
         }
-        topic.rows()
-                .changeChain(it -> it.keys().contains(fingerprint) ? it.retiring(fingerprint) : it);
-        return new Retired(
-                true, deleted, List.of(), rotated, topic.neighbours().openMatters().get());
+        return false;
+    }
+
+    /** Returns why the store's files keep the old rows. The key is retired all the same. */
+    private static Optional<String> scrub(EncryptionTopic topic) {
+        Optional<FileScrub> scrub = topic.disk().scrub();
+        try {
+            scrub.ifPresent(FileScrub::runOnRegistry);
+        } catch (MailException failure) {
+            return Optional.of(failure.getMessage() + "; then run this command again");
+        }
+        return scrub.isPresent()
+                ? Optional.empty()
+                : Optional.of("only a compaction removes them; if the key has leaked, run one now");
     }
 
     private static Optional<Verdict> ifAmong(Set<AccountId> unremoved, AccountId account) {
@@ -215,6 +316,8 @@ public record RetireKey(
         out.line(
                 "remove it from the nodes' file, and destroy its copies when no backup from before %s is needed any more",
                 result.rotated.truncatedTo(ChronoUnit.SECONDS));
+        result.leftInFiles.ifPresent(
+                it -> out.note("the store's files still have old rows that the key opens: " + it));
         out.note("warning: without the key, those backups are unreadable for ALL accounts");
         if (!result.openMatters.isEmpty()) {
             out.note(

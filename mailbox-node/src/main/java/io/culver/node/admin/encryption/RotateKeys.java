@@ -130,16 +130,30 @@ public record RotateKeys(
         topic.walks()
                 .keys(
                         (account, _) -> tryRotating(topic, account, chain),
-                        batch -> progress.accept(sums.updateAndGet(it -> it.plus(batch))));
+                        batch -> {
+                            requireActive(topic, key);
+                            progress.accept(sums.updateAndGet(it -> it.plus(batch)));
+                        });
         Rotated all = sums.get();
         if (all.failed == 0) {
+            // A backup that began before the last conversion needs an older key.
+            boolean hasConverted = topic.dependentRows().convert(chain);
             topic.rows()
                     .changeChain(it ->
-                            it.active().equals(key) && it.rotated().isEmpty()
+                            it.active().equals(key) && (it.rotated().isEmpty() || hasConverted)
                                     ? it.rotatedAt(topic.now())
                                     : it);
         }
         return new Rotated(true, key, wasActive, all.rotated, all.skipped, all.failed, List.of());
+    }
+
+    /** An overtaken rotation would go on adding forms for a key that may be retired by now. */
+    private static void requireActive(EncryptionTopic topic, String key) {
+        if (!topic.requireChain().active().equals(key)) {
+            throw KeyChecks.refusal(
+                    "a later rotation has replaced master key %s: if that key is retired already, run 'culver encryption retire %s' again",
+                    key, key);
+        }
     }
 
     private static Outcome tryRotating(EncryptionTopic topic, AccountId account, KeyChain chain) {
@@ -170,8 +184,10 @@ public record RotateKeys(
                                     isNeeded
                                             ? Optional.empty()
                                             : key.unusedSince().or(() -> Optional.of(now)));
+                    // A creation that broke off can leave a key that only retired ones open.
+                    boolean isVoid = chain.retired().containsAll(key.forms().keySet());
                     return marked.unusedSince()
-                                    .filter(it -> topic.steady().isOlder(it, UNUSED))
+                                    .filter(it -> isVoid || topic.steady().isOlder(it, UNUSED))
                                     .isPresent()
                             ? marked
                             : topic.rows().rotated(marked, chain);

@@ -63,7 +63,7 @@ record Walks(AccountDirectory directory, KeyRows rows) {
     }
 
     /** Lets users' commands go first. */
-    private static <T, R> List<R> map(Collection<T> values, Function<T, R> step) {
+    static <T, R> List<R> map(Collection<T> values, Function<T, R> step) {
         List<R> results = new ArrayList<>();
         Step.pause(0, () -> results.addAll(Parallel.map(AT_ONCE, values, step)));
         return results;

@@ -341,7 +341,7 @@ public final class ChunkedFiles implements StoredFiles {
      * Deletes the files of a slice that have expired or are damaged. The last slice includes those
      * of version 0.3.
      */
-    void sweep(DirectorySlice slice) {
+    public void sweep(DirectorySlice slice) {
         sweep(rows.slice(slice));
         if (slice.equals(DirectorySlice.ALL.getLast())) {
             sweep(rows.unsliced());
@@ -364,10 +364,14 @@ public final class ChunkedFiles implements StoredFiles {
         return DirectorySlice.ALL.stream()
                 .map(it ->
                         new PassingSection(
-                                "file",
                                 FileSections.FILES.at(it.index()),
                                 rows.slice(it),
+                                this::label,
                                 this::delete));
+    }
+
+    private String label(String name) {
+        return rows.findIfSound(name).map(it -> "file " + it.name()).orElse("a file");
     }
 
     private final class ChunkWriter extends Writer {

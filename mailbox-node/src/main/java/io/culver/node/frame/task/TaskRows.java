@@ -115,13 +115,15 @@ final class TaskRows {
 
     /** Also those that the queue has dropped: earlier releases left damaged rows in them. */
     Stream<PassingSection> sections() {
-        return LongStream.rangeClosed(0, section(queue().last()))
-                .mapToObj(it ->
-                        new PassingSection(
-                                "task",
-                                TaskSections.TASKS.at(it),
-                                table(it),
-                                table(it)::deleteIfDamaged));
+        return LongStream.rangeClosed(0, section(queue().last())).mapToObj(this::passing);
+    }
+
+    private PassingSection passing(long section) {
+        return new PassingSection(
+                TaskSections.TASKS.at(section),
+                table(section),
+                name -> "task " + ((section + 1) * TaskLimits.SECTION - Long.parseLong(name)),
+                table(section)::deleteIfDamaged);
     }
 
     /** Sorts the newest first. */

@@ -14,6 +14,7 @@ import io.culver.model.BlobId;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Octets;
+import io.culver.model.Release;
 import io.culver.node.frame.api.Caller;
 import io.culver.node.frame.api.StoredFile;
 import io.culver.node.frame.api.StoredFiles;
@@ -66,6 +67,29 @@ class ChunkedFilesTest {
         assertEquals(
                 MailError.CORRUPTION,
                 assertThrows(MailException.class, files.open(file)::read).error());
+    }
+
+    @Test
+    void theKeyOfAFileOpensNoChunkWithoutTheRow() {
+        StoredFile file = write(new byte[1]);
+        byte[] chunk =
+                store.blobs()
+                        .getUnencrypted(FileCipher.blob(rows().getFirst().name()), 0)
+                        .toArray();
+
+        assertThrows(MailException.class, () -> new FileCipher(file).open(0, chunk));
+    }
+
+    @Test
+    void theLastReleaseCanOpenTheChunksUntilTheUpgradeIsFinalized() {
+        store.marks().lowerTo(Release.V0_7);
+        StoredFile file = write(new byte[1]);
+        byte[] chunk =
+                store.blobs()
+                        .getUnencrypted(FileCipher.blob(rows().getFirst().name()), 0)
+                        .toArray();
+
+        assertArrayEquals(new byte[1], new FileCipher(file).open(0, chunk));
     }
 
     @Test

@@ -242,6 +242,7 @@ final class DataKeys implements Encryption {
             // No later time: a node whose clock is behind would write plain values.
             var _ = rows.add(account, chain.get(), Instant.EPOCH, false);
         }
+        KeyForms.catchUp(rows, account, chain.get());
         cache.remove(account);
     }
 
@@ -266,6 +267,7 @@ final class DataKeys implements Encryption {
         requireNoneLost(account);
         Instant from = now().plus(config.delay());
         boolean isAdded = rows.add(account, chain, from, true);
+        KeyForms.catchUp(rows, account, chain);
         cache.remove(account);
         return Optional.of(from).filter(_ -> isAdded);
     }

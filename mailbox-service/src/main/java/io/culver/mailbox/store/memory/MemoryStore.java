@@ -11,6 +11,7 @@ import io.culver.storage.StoreBackup;
 import io.culver.storage.StoreLayout;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 
 /** A store in maps, lost when the process ends: for tests, simulations and trying Culver out. */
 public final class MemoryStore {
@@ -23,11 +24,22 @@ public final class MemoryStore {
 
     /** An empty store that can be encrypted. */
     public static Store open(EncryptionConfig encryption) {
+        return open(encryption, StoreCipher::above);
+    }
+
+    /** An empty store without the layer that encrypts, above which several nodes can put theirs. */
+    public static Store openBare() {
+        return open(EncryptionConfig.NONE, (_, bare) -> bare);
+    }
+
+    private static Store open(
+            EncryptionConfig encryption, BiFunction<StoreCipher, Store, Store> layer) {
         var logs = new MemoryAccountLog();
         var objects = new MemorySnapshotStore();
         AccountStore accounts = MemoryAccountStore.open();
         var cipher = new StoreCipher(encryption, accounts.registry(), logs, objects, () -> {});
-        return cipher.above(
+        return layer.apply(
+                cipher,
                 new Store(
                         logs,
                         objects,
