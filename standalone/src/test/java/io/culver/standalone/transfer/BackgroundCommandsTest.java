@@ -162,6 +162,23 @@ class BackgroundCommandsTest {
     }
 
     @Test
+    void withoutAKeyItsPasswordIsNotStoredAndItIsStartedAgain() throws IOException {
+        server.close();
+        data = data.resolve("keyless");
+        server = Commands.serve(data, Map.of());
+        add(data, "here");
+        String task = importHalf();
+        server.close();
+        server = Commands.serve(data, Map.of());
+
+        KeepUidsFixture.assertHas("start the task again", culver(data, 1, "task", "wait", task));
+
+        String shown = culver(data, 0, "task", "wait", startImport(), "--json");
+        assertFalse(shown.contains("\"existing\":0"), shown);
+        assertHasAllMail("here");
+    }
+
+    @Test
     void anImportFromASilentServerIsCancelled() {
         String task = importHalf();
         culver(data, 0, "task", "cancel", task);

@@ -35,6 +35,9 @@ public final class Heartbeats {
      */
     public record Beat(long count, Optional<OpenTasks> ofUsers) {}
 
+    /** In the data directory of each mailbox node that has served. */
+    public static final String FILE = "task-node";
+
     private record Sighting(long count, Instant since) {}
 
     private final Table<Beat> beats;
@@ -53,7 +56,7 @@ public final class Heartbeats {
 
     Heartbeats(Registry registry, Path data, Clock clock, RandomGenerator random) {
         this.beats = new Table<>(registry, TaskSections.NODES.at(), Beat.class);
-        this.file = data.resolve("task-node");
+        this.file = data.resolve(FILE);
         this.clock = clock;
         this.random = random;
         this.process = HexFormat.of().toHexDigits(random.nextInt());

@@ -170,9 +170,13 @@ final class Run implements Continuation {
 
     /** The caller may have lost rights since the start. */
     private void attempt() {
+        Operation<?, ?> started =
+                node.held()
+                        .complete(
+                                entry.number(),
+                                TaskArguments.read(node.dispatcher(), claimed.work()));
         Operation<?, ?> operation =
-                TaskArguments.following(
-                        claimed.work(), node.dispatcher(), node.directory(), node.names());
+                TaskArguments.following(started, claimed.work(), node.directory(), node.names());
         Caller caller =
                 node.callers()
                         .byKey(claimed.work().caller())

@@ -104,11 +104,10 @@ final class TaskArguments {
      * Fails with {@code NO_SUCH_ACCOUNT} if one is gone.
      */
     static Operation<?, ?> following(
+            Operation<?, ?> operation,
             TaskRow.Work work,
-            OperationDispatcher dispatcher,
             AccountDirectory directory,
             LoginsByAccountId names) {
-        Operation<?, ?> operation = read(dispatcher, work);
         Map<LoginName, AccountId> ids = new HashMap<>();
         work.others().forEach(it -> ids.put(it.name(), new AccountId(UUID.fromString(it.id()))));
         account(operation)
@@ -134,8 +133,26 @@ final class TaskArguments {
     }
 
     static boolean hasSecrets(Operation<?, ?> operation) {
-        return !values(operation, Secret.class).isEmpty()
-                || !values(operation, StoredFile.class).isEmpty();
+        return hasPassword(operation) || !values(operation, StoredFile.class).isEmpty();
+    }
+
+    /** A token counts as one. */
+    static boolean hasPassword(Operation<?, ?> operation) {
+        return !values(operation, Secret.class).isEmpty();
+    }
+
+    static boolean lacksPassword(Operation<?, ?> operation) {
+        return values(operation, Secret.class).stream()
+                .anyMatch(it -> Arrays.equals(it.reveal(), NO_SECRET.reveal()));
+    }
+
+    /** The same operation with placeholders for passwords. */
+    static RawJson withoutPasswords(Operation<?, ?> operation) {
+        return write(operation, it -> Optional.of(unlessPassword(it)));
+    }
+
+    private static Object unlessPassword(Object value) {
+        return value instanceof Secret ? NO_SECRET : value;
     }
 
     private static <T> List<T> values(Operation<?, ?> operation, Class<T> type) {
@@ -156,11 +173,7 @@ final class TaskArguments {
     static RawJson erased(Operation<?, ?> operation) {
         return write(
                 operation,
-                it ->
-                        Optional.of(
-                                it instanceof Secret
-                                        ? NO_SECRET
-                                        : it instanceof StoredFile ? NO_FILE : it));
+                it -> Optional.of(it instanceof StoredFile ? NO_FILE : unlessPassword(it)));
     }
 
     /** Without them. */
@@ -194,7 +207,7 @@ final class TaskArguments {
 
     /**
      * Files count by their contents: a call that is repeated uploads its file again. Accounts count
-     * by their ids.
+     * by their ids. Passwords do not count, as the stored digest would allow fast guesses.
      */
     static String digest(Operation<?, ?> operation, TaskRow.Work work, StoredFiles files) {
         return hash(
@@ -208,7 +221,7 @@ final class TaskArguments {
                                                 Optional.of(
                                                         it instanceof StoredFile file
                                                                 ? hash(files.open(file))
-                                                                : it))
+                                                                : unlessPassword(it)))
                                 .text());
     }
 

@@ -26,4 +26,5 @@ record TaskEnvironment(
         StoreCopy copy,
         Executor background,
         Clock clock,
-        DirectoryEvents events) {}
+        DirectoryEvents events,
+        HeldArguments held) {}

@@ -26,7 +26,7 @@ public record TaskQueue(
     /**
      * A task that has not ended.
      *
-     * @param node the one that has claimed it
+     * @param node the one that has claimed or reserved it
      * @param claims how often it was claimed
      */
     public record Entry(long number, Request request, Optional<String> node, int claims) {}
@@ -60,18 +60,26 @@ public record TaskQueue(
         return open.stream().filter(it -> it.number() == number).findFirst();
     }
 
-    /** Adds a task unless it is there. Fails with {@code LIMIT}. */
-    TaskQueue with(Request request) {
-        return find(request).isPresent() ? this : numbering().with(request, last + 1);
+    /**
+     * Adds a task unless it is there. Fails with {@code LIMIT}.
+     *
+     * @param node if others may claim the task only when that one is silent
+     */
+    TaskQueue with(Request request, Optional<String> node) {
+        return find(request).isPresent() ? this : numbering().with(request, last + 1, node);
     }
 
     /** The same with a number of the common queue. */
     TaskQueue with(Request request, long number) {
+        return with(request, number, Optional.empty());
+    }
+
+    private TaskQueue with(Request request, long number, Optional<String> node) {
         if (find(request).isPresent()) {
             return this;
         }
         requireRoom(request);
-        var added = new Entry(number, request, Optional.empty(), 0);
+        var added = new Entry(number, request, node, 0);
         return new TaskQueue(
                 last,
                 Stream.concat(open.stream(), Stream.of(added)).toList(),

@@ -55,6 +55,10 @@ final class TaskRunner implements AutoCloseable {
         return users;
     }
 
+    String node() {
+        return heartbeats.node();
+    }
+
     /** A user's waiting tasks count as one. */
     private OpenTasks ofUsers() {
         return new OpenTasks(
@@ -137,6 +141,7 @@ final class TaskRunner implements AutoCloseable {
         if (!isClosed) {
             queueRead = Clocks.monotonic(clock).instant();
             TaskQueue queue = rows.queue();
+            environment.held().keepOnlyOf(queue);
             Set<String> silent = heartbeats.silent(queue);
             unwritten.values().removeIf(queueRead.minus(TaskLimits.SWEEP)::isAfter);
             users.adopt(queue, silent);

@@ -58,13 +58,14 @@ public record TaskTopic(
                         core.copy(),
                         node.background(),
                         node.clock(),
-                        access.events().directory());
+                        access.events().directory(),
+                        new HeldArguments(core.secrets()));
         var rows = new TaskRows(store.registry(), core.secrets());
         var ends = new TaskEnds(rows, environment);
         environment.events().askAboutTasks(it -> rows.findIfSound(it).flatMap(TaskEnds::end));
         var heartbeats = new Heartbeats(store.registry(), data, node.clock(), node.random());
         var runner = new TaskRunner(rows, ends, heartbeats, environment);
-        var tasks = new Tasks(rows, ends, runner);
+        var tasks = new Tasks(rows, ends, runner, environment.held());
         Accounts accounts = core.accounts().accounts();
         accounts.onAccessChange((account, change) -> {
             if (change == AccessChange.DELETED) {

@@ -33,11 +33,13 @@ final class Tasks {
     private final TaskRows rows;
     private final TaskEnds ends;
     private final TaskRunner runner;
+    private final HeldArguments held;
 
     /** The number of calls that wait, by the key of their caller. */
     private final Map<String, Integer> waits = new ConcurrentHashMap<>();
 
-    Tasks(TaskRows rows, TaskEnds ends, TaskRunner runner) {
+    Tasks(TaskRows rows, TaskEnds ends, TaskRunner runner, HeldArguments held) {
+        this.held = held;
         this.rows = rows;
         this.ends = ends;
         this.runner = runner;
@@ -50,17 +52,19 @@ final class Tasks {
         on.topic().dispatcher().checkEarly(operation, on.caller());
         Caller caller = on.caller();
         StoredFiles files = on.topic().files();
+        var arguments = new RawJson(RecordJson.write(operation));
+        boolean isHeld = held.concern(operation);
         var work =
                 new TaskRow.Work(
                         OperationType.of(operation).name(),
-                        new RawJson(RecordJson.write(operation)),
+                        isHeld ? TaskArguments.withoutPasswords(operation) : arguments,
                         caller.key(),
                         caller.name(),
                         on.topic().clock().instant(),
                         TaskArguments.requireAccountId(operation, on),
                         TaskArguments.others(operation, on),
                         TaskArguments.hasSecrets(operation));
-        if (!TaskArguments.fits(work.arguments(), TaskLimits.ARGUMENT_OCTETS)) {
+        if (!TaskArguments.fits(arguments, TaskLimits.ARGUMENT_OCTETS)) {
             throw new MailException(
                     MailError.TOO_BIG,
                     "the arguments of a task may have " + TaskLimits.ARGUMENT_OCTETS + " octets");
@@ -72,12 +76,13 @@ final class Tasks {
                         !caller.isAdministrator(),
                         isBulk(operation),
                         TaskArguments.digest(operation, work, files),
-                        work.accountId().filter(_ -> waitsWithAccount(operation, caller)));
+                        work.accountId()
+                                .filter(_ -> !isHeld && waitsWithAccount(operation, caller)));
         for (int i = 0; i < ATTEMPTS; i++) {
             TaskRow row =
                     request.account().isPresent()
                             ? runner.users().start(request, work)
-                            : startInCommon(request, work);
+                            : startInCommon(request, work, operation);
             long number = row.number();
             if (!row.state().hasEnded()) {
                 List<StoredFile> needed = ends.uploads(row);
@@ -97,8 +102,17 @@ final class Tasks {
         return !caller.isAdministrator() && !isBulk(operation);
     }
 
-    private TaskRow startInCommon(TaskQueue.Request request, TaskRow.Work work) {
-        long number = rows.changeQueue(it -> it.with(request)).find(request).orElseThrow().number();
+    /** A task whose password only this node has is reserved for it. */
+    private TaskRow startInCommon(
+            TaskQueue.Request request, TaskRow.Work work, Operation<?, ?> operation) {
+        Optional<String> holder =
+                held.concern(operation) ? Optional.of(runner.node()) : Optional.empty();
+        long number =
+                rows.changeQueue(it -> it.with(request, holder))
+                        .find(request)
+                        .orElseThrow()
+                        .number();
+        holder.ifPresent(_ -> held.hold(number, operation));
         return rows.addIfAbsent(TaskRow.waiting(number, work));
     }
 

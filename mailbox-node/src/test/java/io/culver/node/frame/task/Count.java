@@ -12,6 +12,7 @@ import io.culver.node.frame.api.Output;
 import io.culver.node.frame.api.PrivateText;
 import io.culver.node.frame.api.Right;
 import io.culver.node.frame.api.StoredFile;
+import io.culver.node.frame.api.TextForms;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -50,7 +51,10 @@ public record Count(
                 step++) {
             node.awaitPermit();
             progress.accept(counted(step - 1));
-            node.steps.add(step + (task.isContinued() ? " continued" : ""));
+            node.steps.add(
+                    step
+                            + password.map(it -> " " + TextForms.format(it)).orElse("")
+                            + (task.isContinued() ? " continued" : ""));
             task.keep(new Point(step));
         }
         return counted(total);

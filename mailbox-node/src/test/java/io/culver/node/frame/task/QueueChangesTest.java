@@ -33,7 +33,10 @@ class QueueChangesTest {
         var request =
                 new TaskQueue.Request(
                         "count", "operator", false, false, "work " + index, Optional.empty());
-        return changes.apply(it -> it.with(request)).find(request).orElseThrow().number();
+        return changes.apply(it -> it.with(request, Optional.empty()))
+                .find(request)
+                .orElseThrow()
+                .number();
     }
 
     @Test

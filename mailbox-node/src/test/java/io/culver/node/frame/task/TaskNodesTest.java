@@ -148,7 +148,10 @@ class TaskNodesTest extends TaskFixture {
         TaskNode node = node("node");
         node.tasks()
                 .rows()
-                .changeQueue(it -> it.with(new TaskQueue.Request("count", "", false, false, "")));
+                .changeQueue(it ->
+                        it.with(
+                                new TaskQueue.Request("count", "", false, false, ""),
+                                Optional.empty()));
         node.round();
         assertEquals(new OpenTasks(0, 1), node.tasks().open());
         clock.advance(TaskLimits.SILENCE);

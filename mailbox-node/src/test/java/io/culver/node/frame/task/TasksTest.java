@@ -215,17 +215,22 @@ class TasksTest extends TaskFixture {
                                             ? "user" + i
                                             : "root" + i / TaskLimits.OPEN_OF_ADMINISTRATOR,
                                     isOfUser,
-                                    i));
+                                    i),
+                            Optional.empty());
             queue = queue.assign(queue.open().getLast(), Optional.of("0123456789abcdef.01234567"));
             TaskQueue now = queue;
             if (i == TaskLimits.OPEN_OF_ALL_USERS - 1) {
-                refuses(MailError.LIMIT, () -> now.with(request("another", true, 0)));
+                refuses(
+                        MailError.LIMIT,
+                        () -> now.with(request("another", true, 0), Optional.empty()));
             } else if (i == 4 * TaskLimits.OPEN_OF_ADMINISTRATOR - 1) {
-                refuses(MailError.LIMIT, () -> now.with(request("root3", false, 0)));
+                refuses(
+                        MailError.LIMIT,
+                        () -> now.with(request("root3", false, 0), Optional.empty()));
             }
         }
         TaskQueue full = queue;
-        refuses(MailError.LIMIT, () -> full.with(request("another", false, 0)));
+        refuses(MailError.LIMIT, () -> full.with(request("another", false, 0), Optional.empty()));
         rows.changeQueue(_ -> full);
         assertEquals(full, rows.queue());
     }
