@@ -46,6 +46,7 @@ public final class PrivateNetworks {
     private final Map<SickNeighbour, Instant> findings = new HashMap<>();
 
     private volatile boolean isFinalized;
+    private volatile Runnable onFinalized = () -> {};
 
     /**
      * Admits only these networks until it {@linkplain #learn learns} the stage of the upgrade.
@@ -78,10 +79,16 @@ public final class PrivateNetworks {
 
     /** Notes whether the store's upgrade is finalized. Once it is, later reports do not count. */
     public void learn(boolean isStoreFinalized) {
-        if (isStoreFinalized) {
+        if (isStoreFinalized && !isFinalized) {
             isFinalized = true;
+            onFinalized.run();
         }
         stageKnown.countDown();
+    }
+
+    /** Sets what runs when it learns that the upgrade is finalized. */
+    public void onFinalized(Runnable step) {
+        onFinalized = step;
     }
 
     public boolean knowsStage() {

@@ -71,6 +71,13 @@ final class ClusterOption {
         return values;
     }
 
+    /** A new keyspace tolerates no node outside the private networks, so none is asked. */
+    CassandraConfig requireNew() throws IOException {
+        CassandraConfig config = require();
+        config.access().networks().learn(true);
+        return config;
+    }
+
     CassandraConfig require() throws IOException {
         return find().orElseThrow(() ->
                 new ConfigurationException(

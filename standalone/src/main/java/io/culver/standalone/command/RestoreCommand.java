@@ -131,7 +131,11 @@ public final class RestoreCommand implements Callable<Integer> {
         Path backup = new SharedStorage(directory, progress).newestOrItself();
         ClusterRestore.Result result =
                 new ClusterRestore(
-                                cluster.require(), cluster.encryption(), backup, loader, progress)
+                                cluster.requireNew(),
+                                cluster.encryption(),
+                                backup,
+                                loader,
+                                progress)
                         .run(Optional.ofNullable(origin), nodes, later);
         PrintWriter out = spec.commandLine().getOut();
         out.println(

@@ -22,11 +22,14 @@ final class CassandraAccessFiles {
      *
      * @throws ConfigurationException if a file cannot be used
      */
-    static CassandraAccess access(CassandraSettings settings, PrivateNetworks networks) {
-        return new CassandraAccess(login(settings), tls(settings), settings.checkHosts(), networks);
+    static CassandraAccess access(
+            CassandraSettings settings, PrivateNetworks networks, boolean mayBeUpgrading) {
+        return new CassandraAccess(
+                login(settings, mayBeUpgrading), tls(settings), settings.checkHosts(), networks);
     }
 
-    private static Optional<CassandraAccess.Login> login(CassandraSettings settings) {
+    private static Optional<CassandraAccess.Login> login(
+            CassandraSettings settings, boolean mayBeUpgrading) {
         if (!areBoth(settings.username(), "username", settings.passwordFile(), "password-file")) {
             return Optional.empty();
         }
@@ -37,7 +40,9 @@ final class CassandraAccessFiles {
             throw new ConfigurationException(
                     "cannot read culver.cassandra.password-file " + file, e);
         }
-        return Optional.of(new CassandraAccess.Login(settings.username(), () -> password(file)));
+        return Optional.of(
+                new CassandraAccess.Login(
+                        settings.username(), () -> password(file), mayBeUpgrading));
     }
 
     /** Whether two settings are set, of which neither can be set alone. */

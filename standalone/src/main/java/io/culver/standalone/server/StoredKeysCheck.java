@@ -40,7 +40,9 @@ public final class StoredKeysCheck {
     public static String run(Map<String, Object> values) throws InterruptedException {
         try (Settings settings = Settings.of(values)) {
             CassandraConfig config =
-                    Stores.cassandra(settings)
+                    Stores.cassandra(
+                                    settings,
+                                    UpgradeSigns.of(settings).mayBeUpgrading(System.getenv()))
                             .orElseThrow(() ->
                                     new ConfigurationException(
                                             "--with-store needs culver.store: cassandra"));

@@ -54,9 +54,16 @@ public final class Stores {
     }
 
     static Optional<CassandraConfig> cassandra(Settings settings) {
+        return cassandra(settings, !UpgradeSigns.of(settings).isKnownAsFinalized());
+    }
+
+    static Optional<CassandraConfig> cassandra(Settings settings, boolean mayBeUpgrading) {
         return StoreKind.parse(settings.server().store()) == StoreKind.CASSANDRA
                 ? Optional.of(
-                        config(settings.cassandra(), PlainPeers.rule(settings, Clock.systemUTC())))
+                        config(
+                                settings.cassandra(),
+                                PlainPeers.rule(settings, Clock.systemUTC()),
+                                mayBeUpgrading))
                 : Optional.empty();
     }
 
@@ -95,7 +102,13 @@ public final class Stores {
         return switch (StoreKind.parse(settings.server().store())) {
             case EMBEDDED -> embedded(settings, encryption);
             case CASSANDRA -> {
-                CassandraConfig config = config(settings.cassandra(), networks);
+                UpgradeSigns signs = UpgradeSigns.of(settings);
+                CassandraConfig config =
+                        config(
+                                settings.cassandra(),
+                                networks,
+                                signs.mayBeUpgrading(System.getenv()));
+                networks.onFinalized(signs::noteFinalized);
                 if (settings.cassandra().awaitRestore()) {
                     var _ = StoreWait.open(() -> requireRestored(config));
                 }
@@ -144,13 +157,14 @@ public final class Stores {
                 .toList();
     }
 
-    private static CassandraConfig config(CassandraSettings settings, PrivateNetworks networks) {
+    private static CassandraConfig config(
+            CassandraSettings settings, PrivateNetworks networks, boolean mayBeUpgrading) {
         List<InetSocketAddress> contactPoints = contactPoints(settings);
         try {
             return CassandraConfig.of(contactPoints, settings.datacenter())
                     .withKeyspace(settings.keyspace(), settings.replicationFactor())
                     .with(
-                            CassandraAccessFiles.access(settings, networks),
+                            CassandraAccessFiles.access(settings, networks, mayBeUpgrading),
                             new AcceptedRisks(
                                     settings.allowSeveralDatacenters(),
                                     settings.allowPeriodicSync()));

@@ -25,7 +25,7 @@ class LoaderTest {
                             new CassandraAccess(
                                     Optional.of(
                                             new CassandraAccess.Login(
-                                                    "culver", () -> Secret.of(PASSWORD))),
+                                                    "culver", () -> Secret.of(PASSWORD), false)),
                                     Optional.empty(),
                                     true,
                                     PrivateNetworks.loopback()),

@@ -50,6 +50,16 @@ public record CassandraAccess(
         }
     }
 
-    /** A user of Cassandra. */
-    public record Login(String user, Supplier<Secret> password) {}
+    /** Whether a node outside the private networks may be asked for the stage of the upgrade. */
+    boolean mayAskOutside() {
+        return login.map(Login::mayBeUpgrading).orElse(true);
+    }
+
+    /**
+     * A user of Cassandra.
+     *
+     * @param mayBeUpgrading false if this process knows, without the keyspace, that it is part of
+     *     no unfinalized upgrade
+     */
+    public record Login(String user, Supplier<Secret> password, boolean mayBeUpgrading) {}
 }

@@ -106,12 +106,12 @@ final class Connector {
         return connect(builder(false, this::pass));
     }
 
-    /** Empty if that fails, and a node was kept out. */
+    /** Empty if that fails, and a node was kept out that may be asked. */
     private Optional<CqlSession> connectToPrivateNodes() {
         try {
             return Optional.of(connect(builder(false, this::pass)));
         } catch (UnusableStoreException failure) {
-            if (!hasRefused) {
+            if (!hasRefused || !config.access().mayAskOutside()) {
                 throw failure;
             }
             return Optional.empty();
