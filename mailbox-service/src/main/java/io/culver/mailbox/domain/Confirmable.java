@@ -4,22 +4,18 @@ import io.culver.model.AclEntry;
 import io.culver.model.AclIdentifier;
 import io.culver.model.MailboxId;
 import io.culver.model.Octets;
+import io.culver.model.Sha256;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 
 /** Something that an administrator can confirm, such as a share or a script, by its digest. */
 public record Confirmable(long digest) {
     public static Confirmable of(String kind, Octets content) {
         byte[] prefix = (kind + " ").getBytes(StandardCharsets.UTF_8);
-        try {
-            MessageDigest sha = MessageDigest.getInstance("SHA-256");
-            sha.update(prefix);
-            return new Confirmable(ByteBuffer.wrap(sha.digest(content.toArray())).getLong());
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("each JDK has SHA-256", e);
-        }
+        MessageDigest sha = Sha256.create();
+        sha.update(prefix);
+        return new Confirmable(ByteBuffer.wrap(sha.digest(content.toArray())).getLong());
     }
 
     /** These rights of this user or group on this mailbox, whatever their names become. */

@@ -33,13 +33,8 @@ record RestoreRecord(Instant since, boolean isClosed, Instant lossBefore) {
                 StoreCopy.time(words[0]), !words[1].equals("open"), StoreCopy.time(words[2]));
     }
 
-    /** If the write loses, another node has just done the same. */
     void writeTo(Registry registry) {
         String text = since + (isClosed ? " closed " : " open ") + lossBefore;
-        Octets value = Octets.wrap(text.getBytes(StandardCharsets.US_ASCII));
-        var _ =
-                registry.find(SECTION, NAME)
-                        .map(it -> registry.replace(it, value))
-                        .orElseGet(() -> registry.add(new Registry.Row(SECTION, NAME, value)));
+        StoreCopy.put(registry, NAME, text);
     }
 }

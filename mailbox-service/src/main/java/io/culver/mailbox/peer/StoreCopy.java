@@ -178,6 +178,19 @@ public final class StoreCopy {
         return last.since();
     }
 
+    /** Adds or replaces a row. If the write loses, another node has just done the same. */
+    static void put(Registry registry, String name, String text) {
+        var row =
+                new Registry.Row(
+                        CoreSections.STORE.at().text(),
+                        name,
+                        Octets.wrap(text.getBytes(StandardCharsets.US_ASCII)));
+        var _ =
+                registry.find(row.section(), name)
+                        .map(it -> registry.replace(it, row.value()))
+                        .orElseGet(() -> registry.add(row));
+    }
+
     static Instant time(Registry.Row row) {
         return time(new String(row.value().toArray(), StandardCharsets.US_ASCII));
     }

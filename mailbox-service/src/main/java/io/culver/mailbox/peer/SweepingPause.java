@@ -3,9 +3,7 @@ package io.culver.mailbox.peer;
 import io.culver.accounts.store.Registry;
 import io.culver.mailbox.limits.BackupLimits;
 import io.culver.mailbox.store.CoreSections;
-import io.culver.model.Octets;
 import io.culver.model.time.Clocks;
-import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -33,17 +31,10 @@ final class SweepingPause {
         this.clock = clock;
     }
 
-    /**
-     * Begins the pause, or begins it again. If the write loses, another node has just done the
-     * same.
-     */
+    /** Begins the pause, or begins it again. */
     void begin() {
         String end = clock.instant().plus(BackupLimits.SWEEPING_PAUSE).toString();
-        Octets value = Octets.wrap(end.getBytes(StandardCharsets.US_ASCII));
-        var _ =
-                registry.find(SECTION, NAME)
-                        .map(it -> registry.replace(it, value))
-                        .orElseGet(() -> registry.add(new Registry.Row(SECTION, NAME, value)));
+        StoreCopy.put(registry, NAME, end);
         forget();
     }
 

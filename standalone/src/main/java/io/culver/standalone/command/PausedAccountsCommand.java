@@ -14,7 +14,6 @@ import io.culver.node.admin.sieve.ConfirmAccount;
 import io.culver.node.admin.sieve.GetScript;
 import io.culver.node.admin.sieve.ListScripts;
 import io.culver.node.admin.sieve.PausedFilters;
-import io.culver.node.frame.api.Paged;
 import io.culver.node.frame.api.Pages;
 import io.culver.standalone.administration.AdministrationClient;
 import io.culver.standalone.server.LdapEntries;
@@ -66,12 +65,10 @@ final class PausedAccountsCommand implements Callable<Integer> {
             if (config == null && !ldap.hasAllUsers()) {
                 note("only disabled accounts are checked; if you use LDAP, add --config");
             }
-            Optional<String> after = Optional.empty();
-            do {
-                ListAccounts.Page page = client.run(accounts(!ldap.hasAllUsers(), after));
-                page.accounts().forEach(it -> print(client, ldap, it.account()));
-                after = page.next();
-            } while (after.isPresent());
+            Pages.forEach(
+                    ListAccounts.page(!ldap.hasAllUsers(), Optional.empty(), Optional.empty()),
+                    client::run,
+                    page -> page.accounts().forEach(it -> print(client, ldap, it.account())));
             ldap.failure()
                     .ifPresent(it ->
                             noteGap(
@@ -80,19 +77,6 @@ final class PausedAccountsCommand implements Callable<Integer> {
                                             + "); users who have left it are listed only if Culver has noticed that before"));
         }
         return isComplete ? 0 : 1;
-    }
-
-    private static ListAccounts accounts(boolean onlyDisabled, Optional<String> after) {
-        return new ListAccounts(
-                Optional.empty(),
-                onlyDisabled,
-                false,
-                Optional.empty(),
-                false,
-                false,
-                false,
-                after,
-                Optional.of(Paged.MOST));
     }
 
     private void print(AdministrationClient client, LdapEntries ldap, LoginName account) {

@@ -10,7 +10,7 @@ import io.culver.node.frame.access.ListAdministrators;
 import io.culver.node.frame.access.ListSupport;
 import io.culver.node.frame.access.RemoveAdministrator;
 import io.culver.node.frame.access.RemoveSupport;
-import io.culver.node.frame.api.Paged;
+import io.culver.node.frame.api.Operation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -27,27 +27,19 @@ final class Delegations {
         Optional<LoginName> maker =
                 Optional.of(visit.run(new ShowAccount(visit.account())).account());
         if (visit.administers(ListAdministrators.class)) {
-            var first = new ListAdministrators(Optional.empty(), Optional.of(Paged.MOST));
-            io.culver.node.frame.api.Pages.forEach(
-                    first,
-                    visit::run,
-                    page ->
-                            page.administrators().stream()
-                                    .filter(it -> it.maker().equals(maker))
-                                    .forEach(it -> all.add(administrator(visit, it))));
+            whole(visit, new ListAdministrators(Optional.empty(), Optional.empty()))
+                    .administrators()
+                    .stream()
+                    .filter(it -> it.maker().equals(maker))
+                    .forEach(it -> all.add(administrator(visit, it)));
         } else if (visit.administers(ListSupport.class)) {
             domains(visit, maker.orElseThrow())
                     .forEach(it -> all.addAll(support(visit, it, maker.orElseThrow())));
         }
         if (visit.administers(ListReceivers.class)) {
-            var first = new ListReceivers(Optional.empty(), Optional.of(Paged.MOST));
-            io.culver.node.frame.api.Pages.forEach(
-                    first,
-                    visit::run,
-                    page ->
-                            page.receivers().stream()
-                                    .filter(it -> it.addedBy().equals(maker))
-                                    .forEach(it -> all.add(webhook(visit, it))));
+            whole(visit, new ListReceivers(Optional.empty(), Optional.empty())).receivers().stream()
+                    .filter(it -> it.addedBy().equals(maker))
+                    .forEach(it -> all.add(webhook(visit, it)));
         }
         return all;
     }
@@ -71,6 +63,10 @@ final class Delegations {
                                 new RemoveSupport(domain, it.name().value()),
                                 visit.administers(RemoveSupport.class)))
                 .toList();
+    }
+
+    private static <R extends Record> R whole(Visit visit, Operation<?, R> first) {
+        return io.culver.node.frame.api.Pages.joined(first, visit::run);
     }
 
     private static Revocable administrator(Visit visit, ListAdministrators.Listed it) {

@@ -75,6 +75,21 @@ public record ListAccounts(
                 Optional.empty());
     }
 
+    /** A page of the names of all accounts, or of the disabled ones. */
+    public static ListAccounts page(
+            boolean disabled, Optional<String> after, Optional<Integer> limit) {
+        return new ListAccounts(
+                Optional.empty(),
+                disabled,
+                false,
+                Optional.empty(),
+                false,
+                false,
+                false,
+                after,
+                limit);
+    }
+
     @Override
     public ListAccounts forJson() {
         return new ListAccounts(

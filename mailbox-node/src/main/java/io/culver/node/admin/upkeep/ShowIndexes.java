@@ -75,18 +75,7 @@ public record ShowIndexes(
 
     /** The requested page of all accounts, without filters or details. */
     private ListAccounts.Page listAccounts(Call<UpkeepTopic> on) {
-        var listing =
-                new ListAccounts(
-                        Optional.empty(),
-                        false,
-                        false,
-                        Optional.empty(),
-                        false,
-                        false,
-                        false,
-                        after,
-                        limit);
-        return listing.run(on.with(on.topic().listing()));
+        return ListAccounts.page(false, after, limit).run(on.with(on.topic().listing()));
     }
 
     private static Status statusOf(LoginName name, Call<UpkeepTopic> on) {

@@ -12,7 +12,6 @@ import io.culver.model.RightsChange;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * Drops the rights of an arriving account whose reach depends on the installation: here,
@@ -20,8 +19,6 @@ import java.util.stream.Stream;
  * Rights of single users name their accounts, and stay.
  */
 final class ForeignRights {
-    /** Further ones are only counted. */
-    private static final int NAMED = 100;
 
     private final List<String> dropped = new ArrayList<>();
 
@@ -75,12 +72,6 @@ final class ForeignRights {
 
     /** What was dropped, in words. */
     List<String> dropped() {
-        return dropped.size() <= NAMED
-                ? List.copyOf(dropped)
-                : Stream.concat(
-                                dropped.stream().limit(NAMED),
-                                Stream.of(
-                                        (dropped.size() - NAMED) + " further rights on mailboxes"))
-                        .toList();
+        return FirstLines.of(dropped, "rights on mailboxes");
     }
 }
