@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.culver.model.AccountId;
 import io.culver.node.feature.standby.SiteStatus;
 import io.culver.testkit.Eventually;
+import io.culver.testkit.Moment;
 import io.culver.testkit.imap.ImapClient;
 import io.culver.testkit.imap.ResponseLine;
 import io.culver.testkit.net.LmtpClient;
@@ -288,6 +289,23 @@ class StandbyTest {
                 second.must("site restore --at=" + before),
                 "2 messages restored in 2 accounts; 1 accounts undeleted");
         assertEquals(List.of("one"), List.copyOf(words(second, ADA).values()));
+    }
+
+    @Test
+    void aSiteRestoreShowsALaterGuestNothingUnlessTheOperatorAgrees() {
+        String restore = "site restore --at=" + Moment.between();
+        try (ImapClient ada = first.logIn(ADA)) {
+            ada.command("SELECT INBOX").orThrow();
+            ada.command("STORE 1 +FLAGS (\\Deleted)").orThrow();
+            ada.command("CLOSE").orThrow();
+        }
+        first.must("mailbox share %s INBOX --with=%s --rights=lr".formatted(ADA, BOB));
+
+        assertRefused(first, restore, "--allow-new-readers");
+        assertEquals(Map.of(), words(first, ADA));
+
+        assertHas(first.must(restore + " --allow-new-readers"), "1 messages restored");
+        assertEquals(List.of("one"), List.copyOf(words(first, ADA).values()));
     }
 
     @Test
