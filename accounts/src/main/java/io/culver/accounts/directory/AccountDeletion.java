@@ -22,6 +22,7 @@ import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
@@ -47,6 +48,7 @@ public final class AccountDeletion {
 
     private final List<Watcher> watchers = new CopyOnWriteArrayList<>();
     private volatile Consumer<Deletion> reopening = _ -> {};
+    private volatile Function<AccountId, Optional<Instant>> givenUpTimes = _ -> Optional.empty();
 
     /**
      * Is called while an account's mail is still open, or still closed. Each call can be repeated.
@@ -104,6 +106,18 @@ public final class AccountDeletion {
      */
     public void onReopening(Consumer<Deletion> step) {
         reopening = step;
+    }
+
+    /** Sets what finds the time of a deletion that an interrupted arrival has given up. */
+    public void findGivenUpBy(Function<AccountId, Optional<Instant>> times) {
+        givenUpTimes = times;
+    }
+
+    /** The time from which the rest of a deleted account is retained. */
+    public Instant retainedFrom(Deletion deletion) {
+        return deletion.isGivenUp()
+                ? givenUpTimes.apply(deletion.entry().account()).orElse(deletion.time())
+                : deletion.time();
     }
 
     public void add(Watcher watcher) {

@@ -50,9 +50,10 @@ public final class AccountRemoval {
     }
 
     /** Whether the retention of the account has ended. */
-    boolean isDue(Deletion deletion) {
+    public boolean isDue(Deletion deletion) {
         return !owners.guard().isPaused()
-                && owners.retention().isBeyond(deletion.entry().account(), deletion.time());
+                && owners.retention()
+                        .isBeyond(deletion.entry().account(), accounts.retainedFrom(deletion));
     }
 
     /**

@@ -59,6 +59,7 @@ abstract class WholeAccountContract {
                     "moved-XYZ",
                     "intents/SLICE", // only while an operation runs
                     "arriving-XYZ",
+                    "replaced-XYZ",
                     "journal-former-XYZ", // only of deleted accounts
                     "journal-left-XYZ",
                     "unconfirmed-groups HASH",

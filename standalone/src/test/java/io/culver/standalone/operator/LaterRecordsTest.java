@@ -2,8 +2,15 @@ package io.culver.standalone.operator;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.culver.model.Cause;
+import io.culver.model.LoginName;
+import io.culver.model.MailException;
+import io.culver.model.Secret;
+import io.culver.node.admin.account.SetPassword;
+import io.culver.node.frame.api.Caller;
 import io.culver.standalone.Commands;
 import io.culver.testkit.imap.ImapClient;
 import java.io.IOException;
@@ -15,6 +22,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -362,5 +370,60 @@ class LaterRecordsTest {
         site.must("account delete --now " + ADA);
         site.must("account unpack --replace " + pack);
         assertTrue(opens(site, ADA, Site.PASSWORD));
+    }
+
+    @Test
+    void noPasswordThatTheAdoptionHasLockedCanBeChosenAgain() throws IOException {
+        Site site = siteWith();
+        List<String> former = List.of(NEW + "-restored", NEW + "-between", NEW + "-later");
+        site.must("account add %s --password=%s".formatted(ADA, former.getFirst()));
+        Path monday = backUp(site, "monday");
+        site.must("account password %s --password=%s".formatted(ADA, former.get(1)));
+        site.must("account password %s --password=%s".formatted(ADA, former.get(2)));
+        restoreKeepingTheStore(site, monday, "former");
+
+        site.must("cluster adopt");
+        site.must("cluster adopt --from=" + site.data().resolve("former"));
+        site.must("account password %s --password=PASSWORD".formatted(ADA));
+
+        for (String it : former) {
+            assertTrue(
+                    assertThrows(MailException.class, () -> choose(site, it), it)
+                            .has(Cause.FORMER_PASSWORD));
+        }
+        choose(site, NEW);
+    }
+
+    private static void choose(Site site, String password) {
+        var change =
+                SetPassword.own(
+                        new LoginName(ADA),
+                        Secret.of(password),
+                        Secret.of(Site.PASSWORD),
+                        Optional.empty());
+        var _ = site.server().node().orElseThrow().dispatcher().run(change, Caller.OPERATOR);
+    }
+
+    @Test
+    void scriptsForAllUsersAndAddressesOfGroupsStayRevoked() throws IOException {
+        Site site = siteWith(ADA);
+        Path script =
+                Files.writeString(folder.resolve("copy.sieve"), "redirect \"eve@example.com\";");
+        site.must("sieve put-global before " + script);
+        site.must("sieve put-global after " + script);
+        site.must("group add staff " + ADA);
+        site.must("group address add staff all@example.org");
+        site.must("group address add staff former@example.org");
+        Path monday = backUp(site, "monday");
+        site.must("sieve delete-global before");
+        site.must("group address remove staff former@example.org");
+        restoreKeepingTheStore(site, monday, "former");
+
+        assertSays(site.must("cluster adopt"), "so it is deleted", "loses the address former@");
+
+        assertFalse(site.run("sieve get-global before").output().contains("eve@"));
+        assertSays(site.must("sieve get-global after"), "eve@");
+        String addresses = site.must("group address list staff");
+        assertTrue(addresses.contains("all@") && !addresses.contains("former@"), addresses);
     }
 }

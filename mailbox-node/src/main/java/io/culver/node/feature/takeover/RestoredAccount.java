@@ -27,6 +27,7 @@ import io.culver.node.feature.takeover.later.LaterCredentials;
 import io.culver.node.feature.takeover.later.LaterRestrictions;
 import io.culver.node.feature.takeover.later.LaterRights;
 import io.culver.node.frame.access.AccessSections;
+import io.culver.node.frame.access.LoginDemands;
 import io.culver.node.frame.api.Repetition;
 import io.culver.node.frame.api.Table;
 import io.culver.node.frame.api.TakeOver;
@@ -131,8 +132,16 @@ record RestoredAccount(
         }
         var target =
                 new LaterCredentials.Target(
-                        own, repository, password, it -> here.revoked().revoked(id(), it));
+                        own,
+                        repository,
+                        password,
+                        it -> demandsIn(here.records()).retire(id(), it),
+                        it -> here.revoked().revoked(id(), it));
         return credentials.repeatIn(target, order.takesCredentials().test(own.login()));
+    }
+
+    private LoginDemands demandsIn(AccountStore store) {
+        return new LoginDemands(store.registry(), here.node().clock());
     }
 
     private void setPassword(PasswordHash hash) {
@@ -151,8 +160,8 @@ record RestoredAccount(
     }
 
     private List<Repetition> restrictions() {
-        return later.read(own.login(), it -> LaterRestrictions.of(id(), it.accounts().registry()))
-                .repeatIn(here.records().registry());
+        return later.read(own.login(), it -> LaterRestrictions.of(id(), demandsIn(it.accounts())))
+                .repeatIn(id(), demandsIn(here.records()));
     }
 
     private Optional<Registry.Row> laterRow(String section, String name) {

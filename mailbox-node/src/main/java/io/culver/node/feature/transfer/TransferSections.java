@@ -37,7 +37,7 @@ public final class TransferSections {
                             .onRename("old name"));
 
     public static final List<Section> ALL =
-            List.of(EARLIER_SOURCES, SOURCES, MoveSections.ARRIVING);
+            List.of(EARLIER_SOURCES, SOURCES, MoveSections.ARRIVING, MoveSections.REPLACED);
 
     private TransferSections() {}
 }

@@ -25,6 +25,7 @@ import io.culver.node.feature.transfer.grpc.FollowingGrpcService;
 import io.culver.node.feature.transfer.move.ArrivalEnds;
 import io.culver.node.feature.transfer.move.ArrivingHolds;
 import io.culver.node.feature.transfer.move.Destination;
+import io.culver.node.feature.transfer.move.ReplacedAccount;
 import io.culver.node.frame.api.Commands;
 import io.culver.node.frame.api.OutsideAddresses;
 import io.culver.node.frame.api.StoredFiles;
@@ -147,6 +148,11 @@ public record TransferTopic(
                         node.random());
         Intents intents = here.users().intents();
         intents.finishBy(Intent.Kind.ARRIVAL, new ArrivalEnds(here)::finish);
+        here.users()
+                .deletion()
+                .findGivenUpBy(it ->
+                        ReplacedAccount.find(store.registry(), it)
+                                .flatMap(ReplacedAccount::deleted));
         return List.of(
                 new FollowingGrpcService(
                         names, followed, mail.identifiers(), new SourcePasswords(core.secrets())),

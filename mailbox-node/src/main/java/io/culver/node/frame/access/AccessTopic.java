@@ -132,7 +132,7 @@ public record AccessTopic(
         events.receiverOwners().askAt(new OwnerRights(administrators, callers));
         accounts.domains().watch(appointments);
         accounts.accounts().onAccessChange(this::accessChanged);
-        accounts.accounts().beforeNewPassword(demands::retire);
+        accounts.accounts().beforeNewPassword(it -> demands.retire(it.account(), it.hash()));
         if (authenticatesAnew()) {
             accounts.authenticator().guardSignOns(demands::checkSignOn);
         }

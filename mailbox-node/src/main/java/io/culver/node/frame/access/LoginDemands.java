@@ -1,6 +1,7 @@
 package io.culver.node.frame.access;
 
 import io.culver.accounts.store.DirectoryEntry;
+import io.culver.accounts.store.PasswordHash;
 import io.culver.accounts.store.Registry;
 import io.culver.model.AccountId;
 import io.culver.model.MailError;
@@ -33,6 +34,21 @@ public record LoginDemands(Registry registry, Clock clock) {
         public static final Demands NONE =
                 new Demands(Optional.empty(), Optional.empty(), List.of());
 
+        /** These demands, with the former passwords of other ones, too. */
+        public Demands withFormerOf(Demands other) {
+            Demands all = this;
+            for (FormerPassword it : other.former) {
+                if (former.stream().noneMatch(own -> own.phc().equals(it.phc()))) {
+                    all = all.with(it);
+                }
+            }
+            return all;
+        }
+
+        private Demands with(FormerPassword retired) {
+            return new Demands(password, signOn, retired.addTo(former));
+        }
+
         private Demands withSignOn(Optional<Instant> since) {
             return new Demands(password, since, former);
         }
@@ -52,6 +68,11 @@ public record LoginDemands(Registry registry, Clock clock) {
         return user.hasPassword() ? of(user.account()).password() : Optional.empty();
     }
 
+    /** Absent also if the row is damaged. */
+    public Optional<Demands> findIfSound(AccountId account) {
+        return table(account).findIfSound(account.toString());
+    }
+
     public void demandPassword(AccountId account, boolean isDemanded) {
         change(account, it -> it.withPassword(nowIf(isDemanded)));
     }
@@ -64,21 +85,24 @@ public record LoginDemands(Registry registry, Clock clock) {
     }
 
     /**
-     * Notes the password that is about to be replaced. Nobody knows whether it was stolen: even the
+     * Notes a password that is about to be replaced. Nobody knows whether it was stolen: even the
      * intruder may be the one who replaces it.
      */
-    void retire(DirectoryEntry user) {
-        if (!user.hasPassword()) {
+    public void retire(AccountId account, PasswordHash hash) {
+        if (hash.equals(PasswordHash.NONE) || hash.equals(PasswordHash.LOCKED)) {
             return;
         }
-        var retired = new FormerPassword(user.hash().phc(), clock.instant());
+        var retired = new FormerPassword(hash.phc(), clock.instant());
         try {
-            update(
-                    user.account(),
-                    it -> new Demands(it.password(), it.signOn(), retired.addTo(it.former())));
+            update(account, it -> it.with(retired));
         } catch (MailException failure) { // a damaged row may hide a demand, so it stays
             failure.rethrowUnless(MailError.CORRUPTION);
         }
+    }
+
+    /** Takes the demands of a later record of the account. No former password is forgotten. */
+    public void take(AccountId account, Demands later) {
+        change(account, later::withFormerOf);
     }
 
     public void demandSignOn(AccountId account, boolean isDemanded) {

@@ -19,6 +19,7 @@ import io.culver.model.login.AppPassword;
 import io.culver.model.login.Identity;
 import io.culver.node.feature.standby.rescue.LostRecord.Difference;
 import io.culver.node.feature.standby.store.LaterChanges;
+import io.culver.node.frame.access.LoginDemands;
 import io.culver.node.frame.record.AccountRecord;
 import java.util.ArrayList;
 import java.util.List;
@@ -77,6 +78,7 @@ record LostCredentials(Rescue rescue, AccountRecord own, AccountRecord there) {
         return LostChange.comment(login(), text)
                 .repeatedBy(() -> {
                     if (!mayBeRenewed) {
+                        retireOwnPassword();
                         rescue.parts()
                                 .credentials()
                                 .intend(account(), CredentialChange.PASSWORD_CHANGED);
@@ -88,6 +90,12 @@ record LostCredentials(Rescue rescue, AccountRecord own, AccountRecord there) {
                                 .announce(account(), CredentialChange.PASSWORD_CHANGED);
                     }
                 });
+    }
+
+    private void retireOwnPassword() {
+        var core = rescue.node().core();
+        new LoginDemands(core.accounts().registry(), core.node().clock())
+                .retire(account(), own.entry().hash());
     }
 
     private DirectoryEntry withHash(DirectoryEntry present, PasswordHash hash) {

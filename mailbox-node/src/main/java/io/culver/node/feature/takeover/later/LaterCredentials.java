@@ -27,13 +27,19 @@ public record LaterCredentials(PasswordHash hash, List<ExtraCredential> others) 
      * Where the changes go.
      *
      * @param password stores a hash
+     * @param retiring notes a password that the user must not choose again
      * @param ending ends the sessions of a credential
      */
     public record Target(
             DirectoryEntry entry,
             CredentialRepository credentials,
             Consumer<PasswordHash> password,
+            Consumer<PasswordHash> retiring,
             Consumer<String> ending) {
+        private void replacePassword(PasswordHash next) {
+            retiring.accept(entry.hash());
+            password.accept(next);
+        }
 
         private void put(ExtraCredential credential) {
             credentials.put(entry.account(), credential);
@@ -99,15 +105,17 @@ public record LaterCredentials(PasswordHash hash, List<ExtraCredential> others) 
             return Optional.empty();
         }
         if (!isConfirmed) {
-            return Optional.of(
-                    Repetition.revoking(
-                            "the password differs, and is locked",
-                            () -> target.password().accept(PasswordHash.LOCKED)));
+            Runnable lock =
+                    () -> {
+                        target.retiring().accept(hash);
+                        target.replacePassword(PasswordHash.LOCKED);
+                    };
+            return Optional.of(Repetition.revoking("the password differs, and is locked", lock));
         }
         Runnable take =
                 () -> {
                     find(others, ScramKeys.class).ifPresent(target::put);
-                    target.password().accept(hash);
+                    target.replacePassword(hash);
                 };
         return Optional.of(Repetition.granting("the later password is taken", take));
     }

@@ -3,48 +3,72 @@ package io.culver.node.feature.takeover.later;
 import io.culver.accounts.store.AccountSections;
 import io.culver.accounts.store.Registry;
 import io.culver.model.AccountId;
-import io.culver.node.frame.access.AccessSections;
+import io.culver.model.Octets;
+import io.culver.node.frame.access.LoginDemands;
 import io.culver.node.frame.api.Repetition;
 import io.culver.storage.catalogue.Section;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
 /**
  * The rows in a later record of an account that only narrow who logs in, and so need no
- * confirmation.
+ * confirmation. Its fields are stored while an unpack replaces the account.
  */
-public record LaterRestrictions(List<Map.Entry<String, Registry.Row>> rows) {
-    private static final List<Map.Entry<String, Section>> KINDS =
+public record LaterRestrictions(Optional<LoginDemands.Demands> demands, List<Link> links) {
+    private static final List<Map.Entry<String, Section>> LINKS =
             List.of(
-                    Map.entry("the demands on logins", AccessSections.DEMANDS),
                     Map.entry("the link to the LDAP entry", AccountSections.LDAP_ENTRIES),
                     Map.entry("the link to the OpenID user", AccountSections.OIDC_SUBJECTS),
                     Map.entry("the removal from LDAP", AccountSections.LEFT));
 
-    public static LaterRestrictions of(AccountId account, Registry later) {
-        List<Map.Entry<String, Registry.Row>> rows = new ArrayList<>();
-        for (Map.Entry<String, Section> kind : KINDS) {
-            later.find(kind.getValue().of(account).text(), account.toString())
-                    .ifPresent(it -> rows.add(Map.entry(kind.getKey(), it)));
+    /**
+     * A row about the account's user in another system.
+     *
+     * @param value in Base64
+     */
+    public record Link(String words, String section, String value) {
+        private Registry.Row of(AccountId account) {
+            return new Registry.Row(
+                    section, account.toString(), Octets.wrap(Base64.getDecoder().decode(value)));
         }
-        return new LaterRestrictions(rows);
     }
 
-    public List<Repetition> repeatIn(Registry own) {
+    /** Reads the registry of these demands. */
+    public static LaterRestrictions of(AccountId account, LoginDemands later) {
+        List<Link> links = new ArrayList<>();
+        for (Map.Entry<String, Section> kind : LINKS) {
+            String section = kind.getValue().of(account).text();
+            later.registry()
+                    .find(section, account.toString())
+                    .map(it -> Base64.getEncoder().encodeToString(it.value().toArray()))
+                    .ifPresent(it -> links.add(new Link(kind.getKey(), section, it)));
+        }
+        return new LaterRestrictions(later.findIfSound(account), links);
+    }
+
+    public List<Repetition> repeatIn(AccountId account, LoginDemands own) {
         List<Repetition> all = new ArrayList<>();
-        for (Map.Entry<String, Registry.Row> it : rows) {
-            Registry.Row row = it.getValue();
-            Optional<Registry.Row> stored = own.find(row.section(), row.name());
+        demands.filter(it ->
+                        own.findIfSound(account)
+                                .filter(present -> present.equals(it.withFormerOf(present)))
+                                .isEmpty())
+                .ifPresent(it ->
+                        all.add(taking("the demands on logins", () -> own.take(account, it))));
+        for (Link link : links) {
+            Registry.Row row = link.of(account);
+            Optional<Registry.Row> stored = own.registry().find(row.section(), row.name());
             if (!stored.equals(Optional.of(row))) {
-                all.add(
-                        Repetition.revoking(
-                                it.getKey() + ": as in the later record",
-                                () -> store(own, stored, row)));
+                all.add(taking(link.words(), () -> store(own.registry(), stored, row)));
             }
         }
         return all;
+    }
+
+    private static Repetition taking(String words, Runnable action) {
+        return Repetition.revoking(words + ": as in the later record", action);
     }
 
     private static void store(Registry own, Optional<Registry.Row> stored, Registry.Row row) {

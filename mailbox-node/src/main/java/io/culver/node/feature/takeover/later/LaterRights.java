@@ -2,11 +2,13 @@ package io.culver.node.feature.takeover.later;
 
 import io.culver.mailbox.domain.AccountState;
 import io.culver.mailbox.domain.Annotations;
+import io.culver.mailbox.domain.Confirmable;
 import io.culver.mailbox.domain.Confirmations;
 import io.culver.mailbox.domain.MailboxState;
 import io.culver.mailbox.domain.Request;
 import io.culver.mailbox.owner.AccountOwner;
 import io.culver.model.AccessControlList;
+import io.culver.model.AclEntry;
 import io.culver.model.AnnotationName;
 import io.culver.model.MailboxId;
 import io.culver.model.Octets;
@@ -17,9 +19,13 @@ import io.culver.node.frame.api.Repetition;
 import io.culver.node.frame.audit.IdentityTargets;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -42,6 +48,46 @@ public record LaterRights(Map<MailboxId, AccessControlList> acls, Annotations an
                 state.mailboxes().stream()
                         .collect(Collectors.toMap(MailboxState::id, MailboxState::acl)),
                 state.annotations());
+    }
+
+    /**
+     * What a record had in common with this state, if only its {@link #digests} are left. All that
+     * differs counts as revoked.
+     */
+    public static LaterRights sharedWith(AccountState own, Set<Confirmable> digests) {
+        Map<MailboxId, AccessControlList> acls = new HashMap<>();
+        for (MailboxState it : own.mailboxes()) {
+            List<AclEntry> kept =
+                    it.acl().entries().stream()
+                            .filter(entry -> digests.contains(digest(it.id(), it.acl(), entry)))
+                            .toList();
+            acls.put(it.id(), new AccessControlList(kept));
+        }
+        SortedMap<AnnotationName, Octets> values = new TreeMap<>(own.annotations().values());
+        values.entrySet().removeIf(it -> !digests.contains(digest(it)));
+        return new LaterRights(acls, Annotations.of(values));
+    }
+
+    /** One for each annotation, and then for each share. */
+    public List<Confirmable> digests() {
+        List<Confirmable> all = new ArrayList<>();
+        annotations.values().entrySet().forEach(it -> all.add(digest(it)));
+        acls.forEach((id, acl) -> acl.entries().forEach(it -> all.add(digest(id, acl, it))));
+        return all;
+    }
+
+    private static Confirmable digest(Map.Entry<AnnotationName, Octets> annotation) {
+        return Confirmable.of(annotation.getKey().value(), annotation.getValue());
+    }
+
+    /** It includes the mailbox's negative rights, as they narrow the entry. */
+    private static Confirmable digest(MailboxId mailbox, AccessControlList acl, AclEntry entry) {
+        long denied =
+                acl.entries().stream()
+                        .filter(AclEntry::isNegative)
+                        .mapToLong(it -> Confirmable.of(mailbox, it).digest())
+                        .sum();
+        return new Confirmable(Confirmable.of(mailbox, entry).digest() + denied);
     }
 
     /** Whether an account has anything that a later log could have revoked. */

@@ -152,6 +152,7 @@ public final class AccountWriter implements Arrival {
             given = former.map(AccountState::counters);
             if (terms.repeatsRevocations()) {
                 deleted = Optional.of(new DeletedCopy(here, beginning, former));
+                deleted.get().keep();
             }
         } catch (RuntimeException refusal) {
             arriving.remove(id);
@@ -263,7 +264,7 @@ public final class AccountWriter implements Arrival {
         write(end.record());
         end.holds().ifPresent(it -> here.holds().place(id, it));
         groups = here.users().groups().listedFor(id);
-        complete(deleted.map(it -> it.repeatRevocations(end.entry())).orElse(end.entry()));
+        complete(deleted.map(it -> it.repeatRevocations(end.entry(), state)).orElse(end.entry()));
         leave();
         isComplete = true;
     }

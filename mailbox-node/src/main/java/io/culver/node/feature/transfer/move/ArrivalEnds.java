@@ -38,12 +38,15 @@ public record ArrivalEnds(Destination here) {
                         .orElse(true)
                 && !isRenamed(id)) {
             removeAll(claim);
+        } else {
+            ReplacedAccount.delete(here.accounts().registry(), id);
         }
     }
 
     /** The steps after the account has got its names. Can be repeated. */
     void complete(DirectoryEntry entry) {
         here.accounts().directory().forgetDeletion(entry.account());
+        ReplacedAccount.delete(here.accounts().registry(), entry.account());
         here.users()
                 .nameCopies()
                 .write(

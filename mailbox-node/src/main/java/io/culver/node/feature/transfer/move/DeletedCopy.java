@@ -20,32 +20,33 @@ import io.culver.model.MailException;
 import io.culver.node.feature.takeover.later.LaterCredentials;
 import io.culver.node.feature.takeover.later.LaterRestrictions;
 import io.culver.node.feature.takeover.later.LaterRights;
+import io.culver.node.frame.access.LoginDemands;
 import io.culver.node.frame.api.Repetition;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /**
  * What a store still has of an account whose pack arrives. It is read before the arrival deletes
  * it, and its revocations are repeated before the account gets its names. For one use.
  */
 final class DeletedCopy {
-    /** Further lines are only counted. */
-    private static final int NAMED = 100;
 
     private final Destination here;
     private final AccountId id;
     private final AccountPart.Terms terms;
     private final Optional<Deletion> deletion;
+    private final LoginDemands demands;
     private final boolean isErased;
     private final boolean wasMovedAway;
     private final List<String> lines = new ArrayList<>();
     private Optional<List<ExtraCredential>> credentials = Optional.empty();
     private Optional<LaterRights> rights = Optional.empty();
+    private Optional<ReplacedAccount.Digests> digests = Optional.empty();
     private Optional<LaterRestrictions> restrictions = Optional.empty();
     private PasswordHash hash = PasswordHash.NONE;
 
@@ -58,6 +59,7 @@ final class DeletedCopy {
         terms = beginning.terms();
         deletion = here.accounts().directory().findDeletion(id);
         Registry registry = here.accounts().registry();
+        demands = new LoginDemands(registry, here.clock());
         wasMovedAway = registry.find(CoreSections.MOVED.of(id).text(), id.toString()).isPresent();
         isErased = deletion.map(here::isErased).orElseGet(() -> hasLeftOnlyADigest(beginning));
         if (deletion.isPresent()) {
@@ -65,12 +67,37 @@ final class DeletedCopy {
                     read(
                             "credentials",
                             () -> new CredentialRepository(here.accounts().credentials()).list(id));
-            restrictions = read("links and demands", () -> LaterRestrictions.of(id, registry));
-            rights = state.filter(it -> it.mailboxCount() > 0).map(LaterRights::of);
-            if (rights.isEmpty()) {
+            if (deletion.get().isGivenUp()) {
+                recall(); // the log and the rows may be those of an earlier pack
+            } else {
+                restrictions = read("links and demands", () -> LaterRestrictions.of(id, demands));
+                rights = state.filter(it -> it.mailboxCount() > 0).map(LaterRights::of);
+            }
+            if (rights.isEmpty() && digests.isEmpty()) {
                 lines.add(
                         "not read: the shares and filters of the deleted account; those of the pack work again");
             }
+        }
+    }
+
+    private void recall() {
+        Optional<ReplacedAccount> stored = ReplacedAccount.find(here.accounts().registry(), id);
+        if (stored.isEmpty()) {
+            lines.add(
+                    "not read: the shares and filters of the deleted account, which an earlier command has begun to remove; so those of the pack end");
+        }
+        digests =
+                stored.map(ReplacedAccount::digests)
+                        .orElse(Optional.of(new ReplacedAccount.Digests(List.of())));
+        restrictions = stored.flatMap(ReplacedAccount::restrictions);
+    }
+
+    /** Stores what a repetition needs. To be called before anything is deleted. */
+    void keep() {
+        if (deletion.isPresent() && !deletion.get().isGivenUp()) {
+            Optional<Instant> time = deletion.map(Deletion::time).filter(_ -> !isErased);
+            new ReplacedAccount(time, rights.map(ReplacedAccount.Digests::of), restrictions)
+                    .store(here.accounts().registry(), id);
         }
     }
 
@@ -111,7 +138,7 @@ final class DeletedCopy {
     }
 
     /**
-     * Returns the credentials that the account gets. Writes nothing, so that a revoked one is never
+     * Returns the credentials that the account gets. Stores none, so that a revoked one is never
      * stored, whatever interrupts the arrival.
      */
     List<StoredCredential> credentialsFor(DirectoryEntry packed, List<StoredCredential> inPack) {
@@ -130,7 +157,11 @@ final class DeletedCopy {
         }
         var target =
                 new LaterCredentials.Target(
-                        packed, new CredentialRepository(staged), it -> hash = it, _ -> {});
+                        packed,
+                        new CredentialRepository(staged),
+                        it -> hash = it,
+                        it -> demands.retire(id, it),
+                        _ -> {});
         var later =
                 new LaterCredentials(deletion.get().entry().hash(), credentials.orElse(List.of()));
         apply(later.repeatIn(target, terms.takesCredentials()));
@@ -138,14 +169,15 @@ final class DeletedCopy {
     }
 
     /** Repeats the other revocations, and returns the entry that the account gets. */
-    DirectoryEntry repeatRevocations(DirectoryEntry packed) {
+    DirectoryEntry repeatRevocations(DirectoryEntry packed, AccountState arrived) {
         if (deletion.isEmpty()) {
             return packed;
         }
         DirectoryEntry later = deletion.get().entry();
 
-        rights.ifPresent(it -> apply(it.repeatIn(here.owners().owner(id))));
-        restrictions.ifPresent(it -> apply(it.repeatIn(here.accounts().registry())));
+        rights.or(() -> digests.map(it -> it.sharedWith(arrived)))
+                .ifPresent(it -> apply(it.repeatIn(here.owners().owner(id))));
+        restrictions.ifPresent(it -> apply(it.repeatIn(id, demands)));
         return withNamesOf(later, packed).with(hash).withDisabled(isDisabled(later, packed));
     }
 
@@ -191,6 +223,7 @@ final class DeletedCopy {
         }
         here.owners().statuses().close(id);
         here.accounts().directory().putDeletion(next);
+        ReplacedAccount.delete(here.accounts().registry(), id);
         lines.addFirst(
                 "the account was erased here, so it is deleted: 'culver account undelete' undoes that");
         return true;
@@ -198,11 +231,6 @@ final class DeletedCopy {
 
     /** What was taken over, in words. */
     List<String> lines() {
-        return lines.size() <= NAMED
-                ? List.copyOf(lines)
-                : Stream.concat(
-                                lines.stream().limit(NAMED),
-                                Stream.of((lines.size() - NAMED) + " further changes"))
-                        .toList();
+        return FirstLines.of(lines, "changes");
     }
 }

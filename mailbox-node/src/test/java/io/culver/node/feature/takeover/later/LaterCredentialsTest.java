@@ -27,6 +27,8 @@ class LaterCredentialsTest {
             new CredentialRepository(MemoryAccountStore.open().credentials());
     private final List<PasswordHash> passwords = new ArrayList<>();
 
+    private final List<PasswordHash> retired = new ArrayList<>();
+
     private static SecondFactor factor(int seed, long step, int... codes) {
         return new SecondFactor(
                 octets(seed),
@@ -44,7 +46,8 @@ class LaterCredentialsTest {
             boolean isConfirmed, PasswordHash hash, ExtraCredential... later) {
         new LaterCredentials(hash, List.of(later))
                 .repeatIn(
-                        new LaterCredentials.Target(ADA, stored, passwords::add, _ -> {}),
+                        new LaterCredentials.Target(
+                                ADA, stored, passwords::add, retired::add, _ -> {}),
                         isConfirmed)
                 .forEach(it -> it.action().run());
         return stored.list(ADA.account());
@@ -78,6 +81,7 @@ class LaterCredentialsTest {
     void aLaterOwnPasswordEndsThatOfTheDirectory() {
         assertEquals(List.of(), after(false, new PasswordHash("$later")));
         assertEquals(List.of(PasswordHash.LOCKED), passwords);
+        assertEquals(List.of(new PasswordHash("$later"), ADA.hash()), retired);
         assertTrue(ADA.with(PasswordHash.LOCKED).hasPassword());
     }
 }
