@@ -226,7 +226,7 @@ class Culver(MailServer):
         trial.env["HOME"] = os.environ["HOME"]  # for a build
         ports = f"--port=0 --tls-port={self.imap} --pop3-port=0 --pop3-tls-port={self.pop3}".split()
         keys = trial.scratch / "credential-keys"
-        keys.write_text("A" * 43 + "=\n")
+        keys.write_text("Z" * 42 + "A=\n")
         trial.env["CULVER_MAILBOX_CREDENTIAL_KEYS"] = str(keys)  # for the import
         self._start(*self.command("serve", *ports, f"--certificate={self.certificate}", f"--key={self.key}"))
         trial.env["HOME"] = str(trial.scratch)

@@ -19,7 +19,12 @@ final class EncryptionScenes {
 
     static List<Scene> all() {
         return List.of(
-                Scene.of(ENABLE).after(EncryptionScenes::copyKeys).with(MASTER_KEYS, MANY),
+                Scene.of(ENABLE)
+                        .after(EncryptionScenes::copyKeys)
+                        .with(MASTER_KEYS, MANY)
+                        .gradually(
+                                "row store encryption-due",
+                                "It lets 'cluster check' ask for the repetition, which deletes it."),
                 beforeRotation(Scene.of(ROTATE))
                         .gradually(
                                 "row store encryption",

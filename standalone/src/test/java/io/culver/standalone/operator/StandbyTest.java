@@ -358,7 +358,7 @@ class StandbyTest {
         return "mailbox.credential-keys="
                 + Files.write(
                         Files.createTempFile(folder, "keys", ""),
-                        Stream.of(letters).map(it -> it.repeat(42) + "A=").toList());
+                        Stream.of(letters).map(it -> it.repeat(42) + "E=").toList());
     }
 
     @Test

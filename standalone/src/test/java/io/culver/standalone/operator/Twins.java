@@ -54,7 +54,7 @@ final class Twins implements AutoCloseable {
     private final Path keyFile;
     private final MasterKeyFile masters;
     private final List<String> story;
-    private int keys;
+    private int keys = 1;
 
     Twins(Path folder, Clock clock, List<String> story) throws IOException {
         this.story = story;
