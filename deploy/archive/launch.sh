@@ -9,7 +9,9 @@
 # Netty and RocksDB call native code, which Java allows only with these options. Netty's events for profilers make each
 # start longer. With compact headers of objects, parsing and indexing a message takes a tenth less time.
 # A record must hold no machine code: the JVM would run it on a processor that lacks its instructions, and crash.
-always="--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Dio.netty.jfr.enabled=false \
+# A core dump would put keys and mail on the disk.
+always="-XX:-CreateCoredumpOnCrash \
+    --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Dio.netty.jfr.enabled=false \
     -XX:+UseCompactObjectHeaders -XX:+UnlockDiagnosticVMOptions -XX:-AOTAdapterCaching -XX:-AOTStubCaching"
 
 # Short commands are faster without the optimizing compiler, without what only profilers read, and without a native

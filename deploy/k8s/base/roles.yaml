@@ -938,6 +938,8 @@ spec:
           name: data
         - mountPath: /tmp
           name: tmp
+        - mountPath: /dev/shm
+          name: workers
         - mountPath: /etc/culver/config
           name: config
         - mountPath: /etc/culver/services
@@ -983,6 +985,10 @@ spec:
         name: data
       - emptyDir: {}
         name: tmp
+      - emptyDir:
+          medium: Memory
+          sizeLimit: 512Mi
+        name: workers
       - configMap:
           name: culver
         name: config

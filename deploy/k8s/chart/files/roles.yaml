@@ -79,5 +79,5 @@ search:
   # In a drain, another pod may have only just become ready.
   preStopSeconds: 15
   graceSeconds: 75
-  # The workers that read attached documents need up to 700 MiB beside the heap.
+  # The workers that read attached documents need up to 700 MiB beside the heap, and with encryption up to 512 MiB for files.
   resources: {requests: {cpu: 500m, memory: 3Gi}, limits: {memory: 3Gi}}

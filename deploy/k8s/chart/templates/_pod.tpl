@@ -39,6 +39,9 @@ securityContext:
 {{- $name := .role.name }}
 - {name: data, mountPath: /var/lib/culver, emptyDir: {}}
 - {name: tmp, mountPath: /tmp, emptyDir: {}}
+{{- if eq $name "search" }}
+- {name: workers, mountPath: /dev/shm, emptyDir: {medium: Memory, sizeLimit: 512Mi}}
+{{- end }}
 - {name: config, mountPath: /etc/culver/config, configMap: {name: culver}}
 - name: services
   mountPath: /etc/culver/services

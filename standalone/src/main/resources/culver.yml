@@ -483,6 +483,9 @@ culver:
     # Whether `cluster check` accepts that the kernel cannot confine these processes. Where it can, they are
     # confined all the same. See docs/operating/search-nodes.md#the-sandbox.
     allow-unconfined-workers: false
+    # A directory in memory, in which these processes keep their files if the mailbox nodes have master keys.
+    # See docs/operating/search-nodes.md#the-workers-files.
+    memory-directory: /dev/shm
     # When new mail is indexed: `eager` indexes it in batches of a hundred messages, `lazy` at the account's
     # next search. See docs/reference/search.md#indexes.
     indexing: eager

@@ -1,5 +1,6 @@
 package io.culver.lmtp;
 
+import io.culver.file.TemporaryDirectory;
 import io.culver.lmtp.filter.FilterConfig;
 import io.culver.model.DataSize;
 import io.culver.model.NameForm;
@@ -29,7 +30,7 @@ public record LmtpConfig(
         String hostName,
         DataSize maxMessage,
         NameForm names,
-        Path directory,
+        TemporaryDirectory directory,
         List<Network> balancers,
         List<Network> proxies,
         boolean rejectsOverQuota,

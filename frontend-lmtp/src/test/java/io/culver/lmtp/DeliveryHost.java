@@ -8,6 +8,7 @@ import io.culver.accounts.source.IdentitySources;
 import io.culver.accounts.store.DirectoryEntry;
 import io.culver.accounts.store.PasswordHash;
 import io.culver.file.PrivateFiles;
+import io.culver.file.TemporaryDirectory;
 import io.culver.lmtp.filter.FilterConfig;
 import io.culver.lmtp.filter.RedirectSender;
 import io.culver.lmtp.grpc.GrpcMailStore;
@@ -198,7 +199,7 @@ public final class DeliveryHost implements AutoCloseable {
                                 "mail.example.org",
                                 new DataSize(MESSAGE),
                                 names,
-                                incoming,
+                                new TemporaryDirectory(incoming, () -> false),
                                 List.of(),
                                 List.of(Network.ofClient(InetAddress.getLoopbackAddress())),
                                 rejectsOverQuota,

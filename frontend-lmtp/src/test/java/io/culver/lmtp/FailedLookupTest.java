@@ -3,6 +3,7 @@ package io.culver.lmtp;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.culver.file.FailedWrites;
+import io.culver.file.TemporaryDirectory;
 import io.culver.lmtp.filter.RedirectSender;
 import io.culver.lmtp.filter.SieveFilter;
 import io.culver.lmtp.limits.LmtpLimits;
@@ -227,7 +228,7 @@ class FailedLookupTest {
                     new SessionContext(
                             "mail",
                             DataSize.ofMebibytes(1),
-                            folder,
+                            new TemporaryDirectory(folder, () -> true),
                             new FailedWrites(),
                             new Semaphore(0),
                             List.of(),

@@ -51,6 +51,18 @@ public record SearchConfig(
                 indexes, threads, attachments, workers, isEager, copies, name, renewalRate);
     }
 
+    public SearchConfig with(WorkerSettings.Memory memory) {
+        return new SearchConfig(
+                indexes,
+                threads,
+                attachments,
+                workers.with(memory),
+                isEager,
+                copies,
+                name,
+                renewalRate);
+    }
+
     public SearchConfig withCopies(CopySettings copies) {
         return new SearchConfig(
                 indexes, threads, attachments, workers, isEager, copies, name, renewalRate);

@@ -2,7 +2,8 @@ package io.culver.lmtp.session;
 
 import io.culver.file.FailedWrites;
 import io.culver.file.FileHandles;
-import io.culver.file.PrivateFiles;
+import io.culver.file.TemporaryDirectory;
+import io.culver.file.TemporaryFile;
 import io.culver.file.Volume;
 import io.culver.lmtp.limits.LmtpLimits;
 import io.culver.lmtp.protocol.RefusedException;
@@ -18,8 +19,7 @@ import java.io.InputStream;
 import java.io.SequenceInputStream;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
-import java.nio.file.Path;
+import java.nio.channels.Channels;
 import java.security.MessageDigest;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
@@ -38,14 +38,14 @@ final class IncomingMessage implements Content, AutoCloseable {
     /** A delivery can outlast its connection, so the handles of files are counted apart. */
     private static final HandleShare HANDLES = FileHandles.OF_THIS_PROCESS.spools();
 
-    private final Path directory;
+    private final TemporaryDirectory directory;
     private final FailedWrites failures;
     private final Semaphore memory;
     private final DataSize max;
     private final MessageDigest digest = Sha256.create();
     private ByteArrayOutputStream first = new ByteArrayOutputStream();
     private byte[] beginning = new byte[0];
-    private @Nullable FileChannel file;
+    private @Nullable TemporaryFile file;
     private long size;
     private long roomCheckedUpTo;
     private int permits;
@@ -56,7 +56,8 @@ final class IncomingMessage implements Content, AutoCloseable {
      * @param memory has a permit for each octet that all messages may have in memory
      * @param max the largest message that is accepted
      */
-    IncomingMessage(Path directory, FailedWrites failures, Semaphore memory, DataSize max) {
+    IncomingMessage(
+            TemporaryDirectory directory, FailedWrites failures, Semaphore memory, DataSize max) {
         this.failures = failures;
         this.memory = memory;
         this.directory = directory;
@@ -81,39 +82,37 @@ final class IncomingMessage implements Content, AutoCloseable {
         permits += inMemory;
         first.write(octets, 0, inMemory);
         if (inMemory < count) {
-            writeToFile(ByteBuffer.wrap(octets, inMemory, count - inMemory));
+            writeToFile(octets, inMemory, count - inMemory);
         }
     }
 
-    private void writeToFile(ByteBuffer octets) {
+    private void writeToFile(byte[] octets, int offset, int length) {
         try {
             if (size >= roomCheckedUpTo) {
                 requireRoom();
             }
-            FileChannel target = file;
+            TemporaryFile target = file;
             if (target == null) {
                 target = openFile();
                 file = target;
             }
-            while (octets.hasRemaining()) {
-                target.write(octets);
-            }
+            target.write(octets, offset, length);
         } catch (IOException e) {
             failures.note();
             log.atWarn()
-                    .addKeyValue("directory", directory)
+                    .addKeyValue("directory", directory.path())
                     .addKeyValue("reason", e.toString())
                     .log("Message not accepted, as it cannot be written; the MTA sends it again");
             refuse(new Reply(452, "4.3.1", "Insufficient storage; try again later"));
         }
     }
 
-    private FileChannel openFile() throws IOException {
+    private TemporaryFile openFile() throws IOException {
         if (!HANDLES.tryTake()) {
             throw new IOException("too many large messages at once for the limit of open files");
         }
         try {
-            return PrivateFiles.openUnnamed(directory);
+            return directory.open();
         } catch (IOException | RuntimeException e) {
             HANDLES.release();
             throw e;
@@ -122,7 +121,7 @@ final class IncomingMessage implements Content, AutoCloseable {
 
     /** The store may be on the same disk. */
     private void requireRoom() throws IOException {
-        if (!Volume.of(directory).hasRoomBesideStore()) {
+        if (!Volume.of(directory.path()).hasRoomBesideStore()) {
             throw new IOException("the disk is full, except for its reserve");
         }
         roomCheckedUpTo = size + LmtpLimits.IN_MEMORY;
@@ -161,7 +160,7 @@ final class IncomingMessage implements Content, AutoCloseable {
         if (beginning.length > 0) {
             piece.accept(beginning);
         }
-        FileChannel source = file;
+        TemporaryFile source = file;
         if (source == null) {
             return;
         }
@@ -186,15 +185,17 @@ final class IncomingMessage implements Content, AutoCloseable {
     @Override
     public InputStream open() {
         var inMemory = new ByteArrayInputStream(beginning);
-        FileChannel rest = file;
-        return rest == null ? inMemory : new SequenceInputStream(inMemory, new FilePart(rest));
+        TemporaryFile rest = file;
+        return rest == null
+                ? inMemory
+                : new SequenceInputStream(inMemory, Channels.newInputStream(rest.reader()));
     }
 
     @Override
     public void close() {
         memory.release(permits);
         permits = 0;
-        FileChannel open = file;
+        TemporaryFile open = file;
         file = null;
         if (open != null) {
             try {

@@ -1,12 +1,12 @@
 package io.culver.lmtp.session;
 
 import io.culver.file.FailedWrites;
+import io.culver.file.TemporaryDirectory;
 import io.culver.lmtp.store.MailStore;
 import io.culver.model.DataSize;
 import io.culver.model.Network;
 import io.culver.model.OpId;
 import io.culver.proto.dialogue.DialogueRules;
-import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
 import java.util.concurrent.Semaphore;
@@ -26,7 +26,7 @@ import java.util.function.Supplier;
 public record SessionContext(
         String server,
         DataSize maxMessage,
-        Path directory,
+        TemporaryDirectory directory,
         FailedWrites failures,
         Semaphore memory,
         List<Network> proxies,

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.culver.file.FailedWrites;
 import io.culver.file.PrivateFiles;
+import io.culver.file.TemporaryDirectory;
 import io.culver.lmtp.limits.LmtpLimits;
 import io.culver.lmtp.protocol.RefusedException;
 import io.culver.model.DataSize;
@@ -24,7 +25,11 @@ class IncomingMessageTest {
     private final Semaphore memory = new Semaphore(2 * LmtpLimits.IN_MEMORY);
 
     private IncomingMessage begin(Path directory) {
-        return new IncomingMessage(directory, new FailedWrites(), memory, DataSize.ofMebibytes(1));
+        return new IncomingMessage(
+                new TemporaryDirectory(directory, () -> false),
+                new FailedWrites(),
+                memory,
+                DataSize.ofMebibytes(1));
     }
 
     @Test

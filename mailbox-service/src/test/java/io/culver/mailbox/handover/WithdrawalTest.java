@@ -43,6 +43,7 @@ class WithdrawalTest {
                         Map.of(),
                         List.of(),
                         Optional.empty(),
+                        Optional.empty(),
                         Optional.empty());
         return new Withdrawal.Peer(weights.get(node).current(), condition);
     }

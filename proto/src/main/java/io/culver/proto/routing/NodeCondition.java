@@ -17,6 +17,7 @@ import java.util.Optional;
  * @param sickNeighbours see {@link ProbeService#report}
  * @param clockOffset how far its clock is ahead of this process's
  * @param isFinalized whether the upgrade of its store is; absent while the node does not answer
+ * @param isPlain whether it has no master keys; absent while the node does not answer
  */
 public record NodeCondition(
         Duration delay,
@@ -24,7 +25,8 @@ public record NodeCondition(
         Map<String, String> avoided,
         List<SickNeighbour> sickNeighbours,
         Optional<Duration> clockOffset,
-        Optional<Boolean> isFinalized) {
+        Optional<Boolean> isFinalized,
+        Optional<Boolean> isPlain) {
     /** The store's delay. A store without a report counts as one that fails. */
     public Duration storeDelay() {
         return store.map(StoreCondition::delay).orElse(Delays.FAILED);

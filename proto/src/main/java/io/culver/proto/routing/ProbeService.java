@@ -42,6 +42,7 @@ public final class ProbeService extends ProbesGrpc.ProbesImplBase {
     private volatile Optional<StoreCondition> store = Optional.empty();
     private volatile Supplier<List<SickNeighbour>> sickNeighbours = List::of;
     private volatile BooleanSupplier isFinalized = () -> false;
+    private volatile boolean isPlain;
     private volatile boolean isClosed;
 
     /**
@@ -99,6 +100,11 @@ public final class ProbeService extends ProbesGrpc.ProbesImplBase {
         isFinalized = isStoreFinalized;
     }
 
+    /** Lets the responses say whether this node lacks master keys. */
+    public void reportPlain(boolean hasNoMasterKeys) {
+        isPlain = hasNoMasterKeys;
+    }
+
     /** The nodes that callers of this node avoid, each with one of these callers. */
     public Map<String, String> avoided() {
         return avoided;
@@ -128,6 +134,7 @@ public final class ProbeService extends ProbesGrpc.ProbesImplBase {
                         .setTimeMillis(clock.millis())
                         .setPadding(request.getPadding())
                         .setIsFinalized(isFinalized.getAsBoolean())
+                        .setIsPlain(isPlain)
                         .addAllSickNeighbours(SickNeighbourCodec.encode(sickNeighbours.get()));
         store.ifPresent(it -> response.setStore(it.encode()));
         avoided.forEach(

@@ -77,7 +77,8 @@ final class ProbeStream {
                 // A late response has an old time.
                 fresh.map(Received::clockOffset)
                         .filter(_ -> !Slowness.isFailing(delays.median(now))),
-                fresh.map(it -> it.response.getIsFinalized()));
+                fresh.map(it -> it.response.getIsFinalized()),
+                fresh.map(it -> it.response.getIsPlain()));
     }
 
     void close() {

@@ -81,6 +81,18 @@ public final class Ring {
         return conditions;
     }
 
+    /** Whether each ready mailbox node has reported lately that it has no master keys. */
+    public boolean isStorePlain() {
+        Map<String, NodeCondition> probed = conditions;
+        Set<String> ready = ready();
+        return !ready.isEmpty()
+                && ready.stream()
+                        .allMatch(it ->
+                                Optional.ofNullable(probed.get(it))
+                                        .flatMap(NodeCondition::isPlain)
+                                        .orElse(false));
+    }
+
     void probed(Map<String, NodeCondition> now) {
         conditions = Map.copyOf(now);
         refused.forgetOld();

@@ -75,7 +75,7 @@ final class Worker implements Closeable {
             boolean isOptimized,
             ScheduledExecutorService timer)
             throws IOException {
-        var scratch = ScratchDirectory.create(settings.directory());
+        var scratch = ScratchDirectory.create(settings);
         try {
             Process process =
                     WorkerCommand.start(settings, confinement, scratch.path(), isOptimized);
@@ -89,6 +89,11 @@ final class Worker implements Closeable {
     /** Whether it uses the optimizing compiler, whose time counts as that of the documents. */
     boolean isOptimized() {
         return isOptimized;
+    }
+
+    /** Whether its files are off the disk. */
+    boolean isInMemory() {
+        return directory.isInMemory();
     }
 
     /** Whether it has read as many documents as one worker should. */
@@ -199,7 +204,7 @@ final class Worker implements Closeable {
     private void checkLimits(Duration end) {
         if (processorTime().compareTo(end) >= 0) {
             killFor(SkipReason.TIME);
-        } else if (directory.octets() > SearchLimits.WORKER_DISK.octets()) {
+        } else if (directory.isTooLarge()) {
             killFor(SkipReason.EXPANSION);
         }
     }
@@ -221,7 +226,7 @@ final class Worker implements Closeable {
         }
         Optional<WorkerExit> exit = exit();
         kill();
-        return DocumentText.skipped(exit.map(Worker::reason).orElse(otherwise));
+        return DocumentText.skipped(exit.map(this::reason).orElse(otherwise));
     }
 
     private Optional<WorkerExit> exit() {
@@ -241,12 +246,12 @@ final class Worker implements Closeable {
         }
     }
 
-    private static SkipReason reason(WorkerExit exit) {
+    private SkipReason reason(WorkerExit exit) {
         return switch (exit) {
             case MEMORY -> SkipReason.MEMORY;
             case DEPTH -> SkipReason.EXPANSION;
             case ORPHAN -> SkipReason.CRASH;
-            case DISK -> SkipReason.START;
+            case DISK -> directory.isTooLarge() ? SkipReason.EXPANSION : SkipReason.START;
         };
     }
 

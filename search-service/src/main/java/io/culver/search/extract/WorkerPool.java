@@ -67,7 +67,7 @@ public final class WorkerPool implements DocumentReader, AutoCloseable {
         this.timer = timer;
         this.permits = new Semaphore(settings.count(), true);
         try {
-            ScratchDirectory.delete(settings.directory());
+            ScratchDirectory.clear(settings);
         } catch (IOException e) {
             log.atWarn().setCause(e).log("Temporary files of attachments could not be deleted");
         }
@@ -150,9 +150,11 @@ public final class WorkerPool implements DocumentReader, AutoCloseable {
 
     /** Returns an idle worker or a new one; absent if none can be started. */
     private Optional<Worker> acquire() {
-        Optional<Worker> idleWorker = takeIdle();
-        if (idleWorker.isPresent()) {
-            return idleWorker;
+        for (Optional<Worker> next = takeIdle(); next.isPresent(); next = takeIdle()) {
+            if (next.get().isInMemory() || settings.requiredMemory().isEmpty()) {
+                return next;
+            }
+            stop(next.get()); // the mailbox nodes have got master keys since its start
         }
         Worker started;
         try {

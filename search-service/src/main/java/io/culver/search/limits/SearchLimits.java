@@ -248,6 +248,9 @@ public final class SearchLimits {
     /** The files of a worker: twice what may be unpacked, as libraries make copies. */
     public static final DataSize WORKER_DISK = new DataSize(2 * EMBEDDED_OCTETS.octets());
 
+    /** The same in memory, for an encrypted store: less beside a small heap. */
+    public static final DataSize WORKER_FILES_IN_MEMORY = new DataSize(2 * WORKER_HEAP.octets());
+
     /** The time in which a worker has to start, on a busy machine. */
     public static final Duration WORKER_START = Duration.ofMinutes(1);
 

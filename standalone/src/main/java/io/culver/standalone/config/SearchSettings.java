@@ -13,6 +13,7 @@ public record SearchSettings(
         @Property(name = "culver.search.target") String target,
         @Property(name = "culver.search.attachments") boolean attachments,
         @Property(name = "culver.search.allow-unconfined-workers") boolean allowUnconfinedWorkers,
+        @Property(name = "culver.search.memory-directory") String memoryDirectory,
         @Property(name = "culver.search.indexing") String indexing,
         @Property(name = "culver.search.open-indexes") int openIndexes,
         @Property(name = "culver.search.copies") String copies,

@@ -87,7 +87,8 @@ final class FrontendRoles {
                         settings.filters(),
                         settings.limits(),
                         settings.names().form(),
-                        process.data());
+                        process.data(),
+                        process.isStorePlain(mailbox));
         process.warmUp();
         var transport =
                 new SharedTransport(

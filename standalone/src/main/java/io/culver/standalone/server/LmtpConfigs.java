@@ -1,6 +1,7 @@
 package io.culver.standalone.server;
 
 import io.culver.file.PrivateFiles;
+import io.culver.file.TemporaryDirectory;
 import io.culver.lmtp.LmtpConfig;
 import io.culver.lmtp.relay.RelayServer;
 import io.culver.model.DataSize;
@@ -17,6 +18,7 @@ import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 
@@ -29,7 +31,8 @@ final class LmtpConfigs {
             FilterSettings filters,
             LimitSettings limits,
             NameForm names,
-            Path data)
+            Path data,
+            BooleanSupplier isStorePlain)
             throws IOException {
         int mebibytes =
                 NumberRange.between(
@@ -41,7 +44,8 @@ final class LmtpConfigs {
                 host,
                 DataSize.ofMebibytes(mebibytes),
                 names,
-                PrivateFiles.createDirectories(data.resolve("incoming")),
+                new TemporaryDirectory(
+                        PrivateFiles.createDirectories(data.resolve("incoming")), isStorePlain),
                 ImapConfigs.networks(
                         "culver.lmtp.proxy-protocol-from", settings.proxyProtocolFrom()),
                 ImapConfigs.networks("culver.lmtp.xclient-from", settings.xclientFrom()),

@@ -94,6 +94,7 @@ final class MailboxRole {
         var roster = new Roster(process.introduction().instance(), process.clock());
         var probes = new ProbeService(process.clock());
         probes.reportUpgrade(process.networks()::isFinalized);
+        probes.reportPlain(settings.encryption().masterKeys().isEmpty());
         Sensors sensors = sensors(roster, probes);
         Function<Supplier<Channel>, Surroundings> around =
                 own ->

@@ -4,6 +4,7 @@ import io.culver.model.privacy.PrivateNetworks;
 import io.culver.model.probe.SlowCalls;
 import io.culver.model.share.ProcessorShares;
 import io.culver.proto.routing.Introduction;
+import io.culver.proto.routing.Nodes;
 import io.culver.proto.trust.ProcessRole;
 import io.culver.standalone.config.Role;
 import io.culver.standalone.config.Settings;
@@ -20,6 +21,7 @@ import java.util.UUID;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.function.BooleanSupplier;
 
 /** What all roles of one process share. */
 final class ProcessParts {
@@ -137,6 +139,12 @@ final class ProcessParts {
                 WarmUp.warmCipher();
             }
         }
+    }
+
+    /** Whether it is certain that mail in temporary files needs no protection. Never blocks. */
+    BooleanSupplier isStorePlain(Nodes mailbox) {
+        boolean hasNoKeys = settings.encryption().masterKeys().isEmpty();
+        return role() == Role.ALL ? () -> hasNoKeys : mailbox.ring()::isStorePlain;
     }
 
     /** Virtual threads that end with the process. */

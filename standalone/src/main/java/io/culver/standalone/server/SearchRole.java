@@ -8,6 +8,7 @@ import io.culver.proto.trust.ProcessRole;
 import io.culver.search.SearchConfig;
 import io.culver.search.SearchService;
 import io.culver.search.copy.CopySettings;
+import io.culver.search.extract.WorkerSettings;
 import io.culver.standalone.config.ConfigurationException;
 import io.culver.standalone.config.CopyKind;
 import io.culver.standalone.config.IndexingKind;
@@ -20,6 +21,7 @@ import io.grpc.Server;
 import io.grpc.ServerCredentials;
 import io.grpc.ServerServiceDefinition;
 import java.net.InetSocketAddress;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 
@@ -72,9 +74,15 @@ final class SearchRole {
     }
 
     private SearchService service(SearchConfig config, Nodes mailbox) {
+        Path directory = Path.of(settings.search().memoryDirectory());
+        var memory = new WorkerSettings.Memory(directory, process.isStorePlain(mailbox));
         return closers.add(
                 SearchService.start(
-                        config, mailbox, process.clock(), process.random(), process.meters()));
+                        config.with(memory),
+                        mailbox,
+                        process.clock(),
+                        process.random(),
+                        process.meters()));
     }
 
     private SearchConfig config() {

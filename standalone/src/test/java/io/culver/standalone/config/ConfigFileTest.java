@@ -82,7 +82,7 @@ class ConfigFileTest {
               spam: {rspamd: r, password: p, password-file: f, command: c, timeout: 9s}
               expiry: {trash: 30d, junk: 14d}
               quota: {storage: 10G, messages: 5000, mailboxes: 100}
-              search: {address: b, port: 4, name: n, target: "t:4", attachments: off, allow-unconfined-workers: true, indexing: lazy, open-indexes: 50, copies: never, copy-messages: 9, copy-delay: 3s, copy-mebibytes-per-second: 10, renewal-mebibytes-per-second: 11}
+              search: {address: b, port: 4, name: n, target: "t:4", attachments: off, allow-unconfined-workers: true, memory-directory: m, indexing: lazy, open-indexes: 50, copies: never, copy-messages: 9, copy-delay: 3s, copy-mebibytes-per-second: 10, renewal-mebibytes-per-second: 11}
               oidc: {issuer: i, authority: a, audience: b, scope: c, acr: d, amr: e, user-claim: f, groups-claim: i, add-accounts: true, end-sessions: true, link-accounts: false, introspection: always, client-id: g, client-secret-file: h}
               ldap: {servers: s, start-tls: false, authority: a, bind-dn: b, password-file: c, base: d, filter: e, name-attribute: f, groups-attribute: g, add-accounts: true, has-all-users: false, id-attributes: h}
               services: {certificate: c, key: k, authority: a, accept-plaintext: true, insecure-plaintext: true}
@@ -182,6 +182,7 @@ class ConfigFileTest {
                             "127.0.0.1:7144",
                             true,
                             false,
+                            "/dev/shm",
                             "eager",
                             128,
                             "auto",
@@ -401,6 +402,7 @@ class ConfigFileTest {
                         "t:4",
                         false,
                         true,
+                        "m",
                         "lazy",
                         50,
                         "never",

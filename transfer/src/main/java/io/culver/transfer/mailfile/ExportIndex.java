@@ -75,8 +75,14 @@ final class ExportIndex {
                 .removeIf(it ->
                         it.getValue().name().equals(folder.name()) && !it.getKey().equals(place));
         all.put(place, folder);
+        PrivateFiles.write(root.resolve(FILE), text(all));
+        folders.clear();
+        folders.putAll(all);
+    }
+
+    static String text(Map<String, FoundFolder> folders) {
         StringBuilder text = new StringBuilder();
-        all.forEach((path, each) ->
+        folders.forEach((path, each) ->
                 text.append(path)
                         .append('\t')
                         .append(each.name())
@@ -85,8 +91,6 @@ final class ExportIndex {
                         .append('\t')
                         .append(each.use().map(SpecialUse::attribute).orElse(NONE))
                         .append('\n'));
-        PrivateFiles.write(root.resolve(FILE), text.toString());
-        folders.clear();
-        folders.putAll(all);
+        return text.toString();
     }
 }

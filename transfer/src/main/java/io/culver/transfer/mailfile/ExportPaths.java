@@ -1,7 +1,6 @@
 package io.culver.transfer.mailfile;
 
 import io.culver.file.PrivateFiles;
-import io.culver.model.Octets;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -11,7 +10,6 @@ import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -24,21 +22,13 @@ import org.slf4j.LoggerFactory;
 final class ExportPaths {
     private static final Logger log = LoggerFactory.getLogger(ExportPaths.class);
 
-    /** The longest file name in octets, on most file systems. */
-    private static final int LEVEL_MAX = 255;
-
-    /** How many characters of the mailbox's name a replacement name begins with. */
-    private static final int KEPT = 20;
-
-    /** To mail programs, a directory that contains one of these is a Maildir. */
-    private static final Set<String> RESERVED = Set.of("cur", "new", "tmp");
-
     /** What FAT, exFAT and Windows shares refuse in a name, or drop from its end. */
     private static final Pattern NOT_ON_WINDOWS = Pattern.compile("[\"*:<>?\\\\|]|[^/][. ](/|$)");
 
     private final Path root;
     private final boolean allowsAllNames;
     private final ExportIndex index;
+    private final ExportNames names;
 
     /**
      * @param parts the directories in the root that hold mail, besides those in the index
@@ -48,6 +38,7 @@ final class ExportPaths {
         PrivateFiles.createDirectories(root);
         this.allowsAllNames = allowsColon(root);
         this.index = ExportIndex.in(root);
+        this.names = new ExportNames(index, it -> Files.isRegularFile(resolve(it)));
         closeEarlierExport(parts);
     }
 
@@ -107,7 +98,7 @@ final class ExportPaths {
                 index.place(folder.name())
                         .filter(it -> isAllowed(it) || path(it).filter(Files::exists).isPresent())
                         .or(() -> Optional.of(preferred).filter(this::isFree))
-                        .orElseGet(() -> prefix + shortened(folder.name()) + ending);
+                        .orElseGet(() -> prefix + ExportNames.shortened(folder.name()) + ending);
         Path path = resolve(place);
         PrivateFiles.createDirectories(Optional.ofNullable(path.getParent()).orElse(root));
         index.put(root, place, folder);
@@ -115,28 +106,7 @@ final class ExportPaths {
     }
 
     private boolean isFree(String place) {
-        if (path(place).isEmpty() || !isAllowed(place)) {
-            return false;
-        }
-        String within = place.endsWith(".mbox") ? place : place + "/cur/";
-        if (Debris.isIgnored(within) || Debris.copies(within).isPresent()) {
-            return false; // an import would pass over it
-        }
-        for (String level : place.split("/", -1)) {
-            boolean isTooLong = level.getBytes(StandardCharsets.UTF_8).length > LEVEL_MAX;
-            if (isTooLong || RESERVED.contains(level) || level.startsWith(ExportIndex.FILE)) {
-                return false;
-            }
-        }
-        int end = place.indexOf('/');
-        while (end >= 0) { // no directory above may be another mailbox or a file
-            String above = place.substring(0, end);
-            if (index.isTaken(above) || Files.isRegularFile(resolve(above))) {
-                return false;
-            }
-            end = place.indexOf('/', end + 1);
-        }
-        return !index.isTaken(place);
+        return path(place).isPresent() && isAllowed(place) && names.isFree(place);
     }
 
     private Optional<Path> path(String place) {
@@ -158,16 +128,5 @@ final class ExportPaths {
                 HexFormat.of().withPrefix("%").formatHex(place.getBytes(StandardCharsets.UTF_8));
         Path absolute = Path.of(URI.create("file:///" + escaped.replace("%2f", "/")));
         return root.resolve(absolute.subpath(0, absolute.getNameCount()));
-    }
-
-    private static String shortened(String name) {
-        String plain = name.replaceAll("[^A-Za-z0-9 _-]", "_");
-        int end =
-                plain.offsetByCodePoints(
-                        0, Math.min(KEPT, plain.codePointCount(0, plain.length())));
-        return plain.substring(0, end)
-                + "~"
-                + ContentDigest.of(Octets.wrap(name.getBytes(StandardCharsets.UTF_8)))
-                        .substring(0, 12);
     }
 }

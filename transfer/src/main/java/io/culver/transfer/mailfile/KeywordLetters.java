@@ -19,9 +19,6 @@ final class KeywordLetters {
     /** From a to z. */
     private static final int LETTERS = 26;
 
-    static final KeywordLetters NONE =
-            new KeywordLetters(Path.of(""), new ArrayList<>(), new HashMap<>());
-
     private final Path maildir;
     private final List<Optional<Flag>> letters;
     private final Map<String, List<Flag>> more;
@@ -32,6 +29,11 @@ final class KeywordLetters {
         this.maildir = maildir;
         this.letters = letters;
         this.more = more;
+    }
+
+    /** For a folder that is on no disk. */
+    static KeywordLetters none() {
+        return new KeywordLetters(Path.of(""), new ArrayList<>(), new HashMap<>());
     }
 
     static KeywordLetters in(Path maildir) throws IOException {
@@ -78,21 +80,29 @@ final class KeywordLetters {
         if (!hasChanged) {
             return;
         }
+        PrivateFiles.write(maildir.resolve(MaildirKeywords.LETTERS), lettersText());
+        if (!more.isEmpty() || Presence.exists(maildir.resolve(MaildirKeywords.MORE))) {
+            PrivateFiles.write(maildir.resolve(MaildirKeywords.MORE), moreText());
+        }
+        hasChanged = false;
+    }
+
+    /** Of the file {@link MaildirKeywords#LETTERS}. */
+    String lettersText() {
         var text = new StringBuilder();
         for (int i = 0; i < letters.size(); i++) {
             String name = letters.get(i).map(Flag::name).orElse("");
             text.append(i).append(' ').append(name).append('\n');
         }
-        PrivateFiles.write(maildir.resolve(MaildirKeywords.LETTERS), text.toString());
-        if (!more.isEmpty() || Presence.exists(maildir.resolve(MaildirKeywords.MORE))) {
-            String others =
-                    more.entrySet().stream()
-                            .map(each -> each.getKey() + " " + names(each.getValue()) + "\n")
-                            .sorted()
-                            .collect(Collectors.joining());
-            PrivateFiles.write(maildir.resolve(MaildirKeywords.MORE), others);
-        }
-        hasChanged = false;
+        return text.toString();
+    }
+
+    /** Of the file {@link MaildirKeywords#MORE}. */
+    String moreText() {
+        return more.entrySet().stream()
+                .map(each -> each.getKey() + " " + names(each.getValue()) + "\n")
+                .sorted()
+                .collect(Collectors.joining());
     }
 
     private static String names(List<Flag> keywords) {

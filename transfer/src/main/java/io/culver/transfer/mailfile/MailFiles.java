@@ -4,15 +4,16 @@ import io.culver.model.DataSize;
 import io.culver.transfer.mailfile.tree.Faults;
 import io.culver.transfer.mailfile.tree.FileTree;
 import io.culver.transfer.mailfile.tree.NameCharset;
+import io.culver.transfer.mailfile.tree.Origin;
 import java.io.IOException;
 import java.nio.charset.Charset;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.Optional;
 
 /** Reads mail from a directory, an archive or a single file, whatever program wrote it. */
 final class MailFiles implements MailSource {
+    private final Origin origin;
     private final Path path;
     private final Clock clock;
     private final boolean isWholeInRoot;
@@ -22,15 +23,16 @@ final class MailFiles implements MailSource {
     private final FolderPlan plan;
 
     /** See {@link MailSource#of(Path, boolean, Optional, Clock)}. */
-    MailFiles(Path path, boolean isWholeInRoot, Optional<Charset> charset, Clock clock)
+    MailFiles(Origin origin, boolean isWholeInRoot, Optional<Charset> charset, Clock clock)
             throws IOException {
-        this.path = path;
+        this.origin = origin;
+        this.path = origin.path();
         this.clock = clock;
         this.isWholeInRoot = isWholeInRoot;
         this.names = new NameCharset(charset);
         String name = String.valueOf(path.toAbsolutePath().normalize().getFileName());
-        try (FileTree tree = FileTree.of(path, names)) {
-            boolean isOneFile = !tree.isArchive() && !Files.isDirectory(path);
+        try (FileTree tree = FileTree.of(origin, names)) {
+            boolean isOneFile = !tree.isArchive() && !origin.isDirectory();
             this.survey = new Survey(tree, isOneFile ? Optional.of(name) : Optional.empty());
             this.size = new DataSize(tree.octets());
             String archive =
@@ -78,7 +80,7 @@ final class MailFiles implements MailSource {
     private void readFiles(MailVisitor visitor) {
         reportFlagsOfCyrus(visitor);
         plan.folders().forEach(visitor::folder);
-        try (FileTree tree = FileTree.of(path, names)) {
+        try (FileTree tree = FileTree.of(origin, names)) {
             var single = new SingleMessages(survey, tree.keep(survey.attachments().paths()), clock);
             var reading =
                     new Reading(

@@ -2,6 +2,7 @@ package io.culver.transfer.mailfile;
 
 import io.culver.file.Presence;
 import io.culver.model.DataSize;
+import io.culver.transfer.mailfile.tree.Origin;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.NoSuchFileException;
@@ -51,6 +52,12 @@ public interface MailSource {
         if (!Presence.exists(path)) {
             throw new NoSuchFileException(path.toString());
         }
-        return new MailFiles(path, isWholeInRoot, names, clock);
+        return of(new Origin.OnDisk(path), isWholeInRoot, names, clock);
+    }
+
+    /** The same for any origin, such as an upload. */
+    static MailSource of(Origin origin, boolean isWholeInRoot, Optional<Charset> names, Clock clock)
+            throws IOException {
+        return new MailFiles(origin, isWholeInRoot, names, clock);
     }
 }

@@ -31,7 +31,7 @@ import java.util.stream.Stream;
  * folder.
  */
 public final class MaildirSink implements MailSink {
-    private static final List<String> PARTS = List.of("cur", "new", "tmp");
+    static final List<String> PARTS = List.of("cur", "new", "tmp");
 
     /** Some file systems store no time before 1970 or after this one. */
     private static final long LATEST = 0xFFFF_FFFFL;
@@ -43,7 +43,7 @@ public final class MaildirSink implements MailSink {
     private final ExportPaths places;
     private FoundFolder current = FoundFolder.of("");
     private Path maildir;
-    private KeywordLetters keywords = KeywordLetters.NONE;
+    private KeywordLetters keywords = KeywordLetters.none();
 
     /** Files of earlier exports that have not been claimed yet, by their digests. */
     private final Map<String, Deque<Path>> unclaimed = new HashMap<>();
@@ -125,7 +125,7 @@ public final class MaildirSink implements MailSink {
         return MaildirName.of(String.valueOf(file.getFileName()));
     }
 
-    private static String place(String name) {
+    static String place(String name) {
         return name.isEmpty()
                 ? "."
                 : Stream.of(name.split("/", -1))
@@ -134,7 +134,7 @@ public final class MaildirSink implements MailSink {
                         .collect(Collectors.joining());
     }
 
-    private static String shortened(String digest) {
+    static String shortened(String digest) {
         return digest.substring(0, MaildirName.DIGEST_LENGTH);
     }
 
@@ -167,8 +167,7 @@ public final class MaildirSink implements MailSink {
         Path unfinished = maildir.resolve("tmp").resolve(unique);
         try {
             Files.write(unfinished, message.octets().shared());
-            long seconds = Math.clamp(date.instant().getEpochSecond(), 0, LATEST);
-            Files.setLastModifiedTime(unfinished, FileTime.from(Instant.ofEpochSecond(seconds)));
+            Files.setLastModifiedTime(unfinished, time(date));
         } catch (IOException e) {
             Files.deleteIfExists(unfinished);
             throw e;
@@ -181,10 +180,16 @@ public final class MaildirSink implements MailSink {
         }
     }
 
+    static FileTime time(InternalDate date) {
+        long seconds = Math.clamp(date.instant().getEpochSecond(), 0, LATEST);
+        return FileTime.from(Instant.ofEpochSecond(seconds));
+    }
+
     private Path finalPath(MaildirName name, Flags flags) {
         // A semicolon is what mbsync writes where there can be no colon.
         String info = places.allowsAllNames() ? ":2," : ";2,";
-        return maildir.resolve("cur").resolve(name.unique() + info + letters(name, flags));
+        return maildir.resolve("cur")
+                .resolve(name.unique() + info + letters(name.unique(), flags, keywords));
     }
 
     /** Contents, and the meaning of letters, are on the disk before any name refers to them. */
@@ -211,7 +216,7 @@ public final class MaildirSink implements MailSink {
     }
 
     /** Sorted, as the Maildir format demands. */
-    private String letters(MaildirName name, Flags flags) {
+    static String letters(String unique, Flags flags, KeywordLetters keywords) {
         StringBuilder letters = new StringBuilder();
         MaildirName.FLAGS.entrySet().stream()
                 .filter(entry -> flags.contains(entry.getValue()))
@@ -220,7 +225,7 @@ public final class MaildirSink implements MailSink {
                 .forEach(letters::append);
         List<Flag> others =
                 flags.stream().filter(flag -> !MaildirName.FLAGS.containsValue(flag)).toList();
-        return letters + keywords.letters(name.unique(), others);
+        return letters + keywords.letters(unique, others);
     }
 
     @Override

@@ -49,8 +49,7 @@ public final class MboxSink implements MailSink {
     public void folder(FoundFolder folder) throws IOException {
         close();
         unclaimed.clear();
-        String name = folder.name().isEmpty() ? "INBOX" : folder.name();
-        Path path = places.of(folder, name + ".mbox", "", ".mbox");
+        Path path = places.of(folder, place(folder.name()), "", ".mbox");
         if (Presence.exists(path)) {
             EarlierMbox.repair(path, digest -> unclaimed.merge(digest, 1, Integer::sum));
         }
@@ -59,6 +58,10 @@ public final class MboxSink implements MailSink {
         opened.position(opened.size());
         DurableFiles.syncName(path);
         current = folder;
+    }
+
+    static String place(String name) {
+        return (name.isEmpty() ? "INBOX" : name) + ".mbox";
     }
 
     /** Does not update flags, which are in the middle of the file. */
@@ -92,7 +95,7 @@ public final class MboxSink implements MailSink {
         }
     }
 
-    private static void write(FoundMessage message, OutputStream out) throws IOException {
+    static void write(FoundMessage message, OutputStream out) throws IOException {
         InternalDate date = message.date().orElseGet(() -> InternalDate.of(Instant.EPOCH));
         String from =
                 FromLine.START

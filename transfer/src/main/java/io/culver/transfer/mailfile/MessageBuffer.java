@@ -1,6 +1,6 @@
 package io.culver.transfer.mailfile;
 
-import io.culver.file.PrivateFiles;
+import io.culver.file.TemporaryFile;
 import io.culver.mime.OctetScan;
 import io.culver.model.Octets;
 import java.io.EOFException;
@@ -8,8 +8,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
-import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -29,7 +27,7 @@ final class MessageBuffer extends OutputStream {
     private final byte[] piece = new byte[PIECE];
 
     /** What follows the first {@link #IN_MEMORY} octets; null until needed. */
-    private @Nullable FileChannel rest;
+    private @Nullable TemporaryFile rest;
 
     /** How many octets at the end are still in {@link #piece}, not in {@link #rest}. */
     private int unwritten;
@@ -87,16 +85,13 @@ final class MessageBuffer extends OutputStream {
     }
 
     private void writePiece() throws IOException {
-        Path directory = Path.of(System.getProperty("java.io.tmpdir"));
         try {
-            FileChannel file = rest == null ? PrivateFiles.openUnnamed(directory) : rest;
+            TemporaryFile file = rest == null ? TemporaryFile.encrypted() : rest;
             rest = file;
-            ByteBuffer octets = ByteBuffer.wrap(piece, 0, unwritten);
-            while (octets.hasRemaining()) {
-                file.write(octets);
-            }
+            file.write(piece, 0, unwritten);
             unwritten = 0;
         } catch (IOException e) {
+            String directory = System.getProperty("java.io.tmpdir");
             throw new IOException("a large message needs space in " + directory + ": " + e, e);
         }
     }
@@ -149,7 +144,7 @@ final class MessageBuffer extends OutputStream {
         head = head.length > 16 * PIECE ? new byte[PIECE] : head;
         size = 0;
         unwritten = 0;
-        FileChannel file = rest;
+        TemporaryFile file = rest;
         rest = null;
         if (file != null) {
             file.close();

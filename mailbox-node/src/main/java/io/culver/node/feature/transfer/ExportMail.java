@@ -18,10 +18,8 @@ import io.culver.node.frame.task.Measurable;
 import io.culver.transfer.mail.MailExport;
 import io.culver.transfer.mailfile.ExportFormat;
 import io.culver.transfer.mailfile.MailSink;
+import io.culver.transfer.mailfile.ZipSink;
 import java.io.IOException;
-import java.io.OutputStream;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -29,14 +27,9 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
-import java.util.stream.Stream;
-import java.util.zip.Deflater;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipOutputStream;
-import org.apache.commons.io.output.CloseShieldOutputStream;
 
 /**
- * Writes the files to the node's disk, and then into an archive. An interrupted task begins anew.
+ * Writes an archive to the store, and nothing to the node's disk. An interrupted task begins anew.
  */
 @Description(
         name = "export",
@@ -90,9 +83,10 @@ public record ExportMail(
                                         on.caller(),
                                         account + ".zip",
                                         domain.map(Set::of).orElse(Set.of()));
-                Scratch scratch = Scratch.open(on)) {
-            Exported all = write(on, id, scratch, progress);
-            zip(scratch.directory(), file, () -> progress.accept(all));
+                var zip = new ZipSink(format.orElse(ExportFormat.MAILDIR), file)) {
+            Exported all = write(on, id, zip, progress);
+            progress.accept(all);
+            zip.finish();
             return new Exported(
                     all.messages(),
                     all.total(),
@@ -105,8 +99,7 @@ public record ExportMail(
     }
 
     private Exported write(
-            Call<TransferTopic> on, AccountId id, Scratch scratch, Consumer<Exported> progress)
-            throws IOException {
+            Call<TransferTopic> on, AccountId id, MailSink sink, Consumer<Exported> progress) {
         List<Problem> problems = new ArrayList<>();
         var total = new AtomicLong();
         LongConsumer step =
@@ -116,48 +109,19 @@ public record ExportMail(
                                 new Exported(
                                         messages, total.get(), 0, List.of(), Optional.empty()));
                     }
-                    scratch.requireRoom(0);
                 };
-        try (MailSink sink = format.orElse(ExportFormat.MAILDIR).sink(scratch.directory())) {
-            var export =
-                    new MailExport(
-                            OwnService.of(on),
-                            id,
-                            sink,
-                            on.topic().random(),
-                            step,
-                            (what, reason) ->
-                                    Problem.add(
-                                            problems,
-                                            Problem.Kind.LEFT_OUT,
-                                            what,
-                                            scratch.hide(reason)));
-            export.write(mailbox, total::set);
-            scratch.requireRoom(0); // the export takes a refusal for the loss of one mailbox
-            return new Exported(
-                    export.written(), total.get(), export.failed(), problems, Optional.empty());
-        }
-    }
-
-    /** Has the directories, too: an empty Maildir is a mailbox. */
-    private static void zip(Path root, OutputStream to, Runnable step) throws IOException {
-        step.run();
-        try (Stream<Path> paths = Files.walk(root);
-                var zip = new ZipOutputStream(CloseShieldOutputStream.wrap(to))) {
-            zip.setLevel(Deflater.BEST_SPEED);
-            long count = 0;
-            for (Path path : (Iterable<Path>) paths.skip(1)::iterator) {
-                boolean isDirectory = Files.isDirectory(path);
-                var entry = new ZipEntry(root.relativize(path) + (isDirectory ? "/" : ""));
-                zip.putNextEntry(entry.setLastModifiedTime(Files.getLastModifiedTime(path)));
-                if (!isDirectory) {
-                    Files.copy(path, zip);
-                }
-                if (++count % STEP == 0) {
-                    step.run();
-                }
-            }
-        }
+        var export =
+                new MailExport(
+                        OwnService.of(on),
+                        id,
+                        sink,
+                        on.topic().random(),
+                        step,
+                        (what, reason) ->
+                                Problem.add(problems, Problem.Kind.LEFT_OUT, what, reason));
+        export.write(mailbox, total::set);
+        return new Exported(
+                export.written(), total.get(), export.failed(), problems, Optional.empty());
     }
 
     @Override

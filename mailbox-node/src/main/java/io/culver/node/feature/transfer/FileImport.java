@@ -1,5 +1,6 @@
 package io.culver.node.feature.transfer;
 
+import io.culver.file.TemporaryFile;
 import io.culver.model.AccountId;
 import io.culver.model.MailboxName;
 import io.culver.node.frame.api.Call;
@@ -7,11 +8,10 @@ import io.culver.node.frame.api.StoredFile;
 import io.culver.node.frame.api.StoredFiles;
 import io.culver.transfer.mail.MailImport;
 import io.culver.transfer.mailfile.MailSource;
+import io.culver.transfer.mailfile.tree.Origin;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.nio.charset.Charset;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -23,13 +23,15 @@ import java.util.function.Consumer;
 record FileImport(
         Call<TransferTopic> on, AccountId account, MailboxName root, Optional<Charset> names) {
     private static final int PIECE_OCTETS = 1 << 20;
+    private static final int NAME_LENGTH = 100;
 
     Imported run(StoredFile file, Consumer<Imported> progress) {
         var tally = new ImportTally(progress);
-        try (Scratch scratch = Scratch.open(on)) {
+        var scratch = new Scratch(on.topic().process());
+        try (TemporaryFile copy = scratch.open(on.topic().hasMasterKeys())) {
             MailSource source =
                     MailSource.of(
-                            fetch(file, scratch, () -> progress.accept(tally.now())),
+                            fetch(file, scratch, copy, () -> progress.accept(tally.now())),
                             !root.isInbox(),
                             names,
                             on.topic().clock());
@@ -41,13 +43,8 @@ record FileImport(
                             root,
                             on.topic().random(),
                             tally::readUpTo,
-                            (where, reason) ->
-                                    tally.leftOut(scratch.hide(where), scratch.hide(reason)),
-                            (where, reason) ->
-                                    tally.add(
-                                            Problem.Kind.SKIPPED,
-                                            scratch.hide(where),
-                                            scratch.hide(reason)));
+                            tally::leftOut,
+                            (where, reason) -> tally.add(Problem.Kind.SKIPPED, where, reason));
             tally.count(mail);
             mail.read(source);
             mail.report()
@@ -61,20 +58,25 @@ record FileImport(
     }
 
     /** Archives are read twice, and zip files from their end. */
-    private Path fetch(StoredFile file, Scratch scratch, Runnable step) throws IOException {
+    private Origin fetch(StoredFile file, Scratch scratch, TemporaryFile copy, Runnable step)
+            throws IOException {
         StoredFiles files = on.topic().files();
         StoredFiles.Entry entry = files.describe(file);
         scratch.requireRoom(entry.size());
-        Path path = scratch.place(entry.name());
-        try (InputStream in = files.open(file);
-                OutputStream out = Files.newOutputStream(path)) {
+        try (InputStream in = files.open(file)) {
             for (byte[] piece = in.readNBytes(PIECE_OCTETS);
                     piece.length > 0;
                     piece = in.readNBytes(PIECE_OCTETS)) {
-                out.write(piece);
+                copy.write(piece);
                 step.run();
             }
         }
-        return path;
+        return new Origin.Upload(path(entry.name()), copy, on.topic().clock().instant());
+    }
+
+    /** Keeps the end of the name, which can tell the format. */
+    private static Path path(String name) {
+        String end = name.substring(Math.max(0, name.length() - NAME_LENGTH));
+        return Path.of(end.isEmpty() ? "upload" : end.replaceAll("^\\.|[^A-Za-z0-9 ._-]", "_"));
     }
 }

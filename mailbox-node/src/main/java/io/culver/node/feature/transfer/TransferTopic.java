@@ -67,6 +67,7 @@ public record TransferTopic(
         AccountOwners owners,
         AccountLog logs,
         StoreCopy copy,
+        boolean hasMasterKeys,
         Consumer<Channel> requireRecent,
         List<BindableService> operatorServices)
         implements Topic {
@@ -93,7 +94,7 @@ public record TransferTopic(
             AllAccounts all,
             AccessTrail trail,
             Consumer<Channel> requireRecent) {
-        Scratch.clear(process);
+        new Scratch(process).clear();
         AccountStore store = core.accounts().store();
         return new TransferTopic(
                 files,
@@ -113,6 +114,7 @@ public record TransferTopic(
                 core.mail().owners(),
                 core.mail().store().accountLog(),
                 core.copy(),
+                core.mail().store().hasMasterKeys(),
                 requireRecent,
                 services(core, catalogue, trail));
     }

@@ -3,8 +3,7 @@ package io.culver.transfer.mailfile.tree;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import java.nio.channels.Channels;
 import org.apache.commons.compress.archivers.ArchiveException;
 import org.apache.commons.compress.archivers.ArchiveStreamFactory;
 
@@ -19,8 +18,9 @@ public enum ArchiveKind {
     private static final int BEGINNING = 1024;
 
     /** NONE also for a file that cannot be read: it is then reported like any such file. */
-    static ArchiveKind of(Path path) {
-        try (InputStream in = CompressedFile.expand(Files.newInputStream(path)).in()) {
+    static ArchiveKind of(Origin origin) {
+        try (InputStream in =
+                CompressedFile.expand(Channels.newInputStream(origin.channel())).in()) {
             return of(in.readNBytes(BEGINNING));
         } catch (IOException unreadable) {
             return NONE;

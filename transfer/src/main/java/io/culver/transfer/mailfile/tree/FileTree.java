@@ -3,8 +3,6 @@ package io.culver.transfer.mailfile.tree;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Locale;
 import java.util.Map;
@@ -60,15 +58,16 @@ public interface FileTree extends Closeable {
     Map<String, Content> keep(Set<String> paths) throws IOException;
 
     /** Opens a directory, an archive or a single file. */
-    static FileTree of(Path path, NameCharset names) throws IOException {
+    static FileTree of(Origin origin, NameCharset names) throws IOException {
         // What Outlook for Mac exports is a zip file, but none of its files is of any use alone.
-        if (Files.isDirectory(path) || path.toString().toLowerCase(Locale.ROOT).endsWith(".olm")) {
-            return new DirectoryTree(path, names);
+        if (origin.isDirectory()
+                || origin.path().toString().toLowerCase(Locale.ROOT).endsWith(".olm")) {
+            return origin.files(names);
         }
-        return switch (ArchiveKind.of(path)) {
-            case NONE -> new DirectoryTree(path, names);
-            case ZIP -> ZipTree.open(path, names);
-            case TAR -> new StreamedArchive(path, ArchiveKind.TAR, names);
+        return switch (ArchiveKind.of(origin)) {
+            case NONE -> origin.files(names);
+            case ZIP -> ZipTree.open(origin, names);
+            case TAR -> new StreamedArchive(origin, ArchiveKind.TAR, names);
         };
     }
 }

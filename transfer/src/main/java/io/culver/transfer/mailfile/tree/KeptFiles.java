@@ -1,12 +1,9 @@
 package io.culver.transfer.mailfile.tree;
 
-import io.culver.file.PrivateFiles;
+import io.culver.file.TemporaryFile;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.channels.Channels;
-import java.nio.channels.FileChannel;
-import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
@@ -15,12 +12,12 @@ import org.apache.commons.io.input.BoundedInputStream;
 /** Copies files of a sequential archive to a temporary file, to read them later, one at a time. */
 final class KeptFiles implements FileTree.Visitor, Closeable {
     private final Set<String> paths;
-    private final FileChannel copies;
+    private final TemporaryFile copies;
     private final Map<String, FileTree.Content> contents = new HashMap<>();
 
     KeptFiles(Set<String> paths) throws IOException {
         this.paths = paths;
-        this.copies = PrivateFiles.openUnnamed(Path.of(System.getProperty("java.io.tmpdir")));
+        this.copies = TemporaryFile.encrypted();
     }
 
     Map<String, FileTree.Content> contents() {
@@ -30,9 +27,9 @@ final class KeptFiles implements FileTree.Visitor, Closeable {
     @Override
     public void entry(FileTree.Entry entry, FileTree.Content content) throws IOException {
         if (paths.contains(entry.path())) {
-            long begin = copies.position();
+            long begin = copies.size();
             try (InputStream in = content.open()) {
-                long length = in.transferTo(Channels.newOutputStream(copies));
+                long length = in.transferTo(copies);
                 contents.put(entry.path(), () -> open(begin, length));
             }
         }
@@ -40,7 +37,7 @@ final class KeptFiles implements FileTree.Visitor, Closeable {
 
     private InputStream open(long begin, long length) throws IOException {
         return BoundedInputStream.builder()
-                .setInputStream(Channels.newInputStream(copies.position(begin)))
+                .setInputStream(copies.from(begin))
                 .setMaxCount(length)
                 .setPropagateClose(false)
                 .get();

@@ -4,7 +4,6 @@ import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -24,6 +23,7 @@ final class StreamedArchive implements FileTree {
     static final String OUTSIDE = "its path leads out of the archive";
     static final String LINK = "is a link: unpack the archive first";
 
+    private final Origin origin;
     private final Path path;
     private final ArchiveKind kind;
     private final NameCharset names;
@@ -33,11 +33,12 @@ final class StreamedArchive implements FileTree {
     /** The last entry that was read, for the user. */
     private String last = "";
 
-    StreamedArchive(Path path, ArchiveKind kind, NameCharset names) throws IOException {
-        this.path = path;
+    StreamedArchive(Origin origin, ArchiveKind kind, NameCharset names) throws IOException {
+        this.origin = origin;
+        this.path = origin.path();
         this.kind = kind;
         this.names = names;
-        this.octets = Files.size(path);
+        this.octets = origin.size();
     }
 
     @Override
@@ -68,7 +69,7 @@ final class StreamedArchive implements FileTree {
 
     /** Returns what is wrong with the end of the archive. */
     private Optional<String> tar(Visitor visitor) throws IOException {
-        try (var tar = new TarStream(CompressedFile.expand(Unchanged.open(path)).in())) {
+        try (var tar = new TarStream(CompressedFile.expand(origin.open()).in())) {
             try {
                 for (var next = tar.getNextEntry(); next != null; next = tar.getNextEntry()) {
                     TarArchiveEntry entry = next;
@@ -128,7 +129,7 @@ final class StreamedArchive implements FileTree {
 
     private ZipArchiveInputStream openZip() throws IOException {
         return new ZipArchiveInputStream(
-                new BufferedInputStream(Unchanged.open(path), 1 << 16), "UTF-8", true, true);
+                new BufferedInputStream(origin.open(), 1 << 16), "UTF-8", true, true);
     }
 
     private void show(ArchiveEntry next, String written, Content content, Visitor visitor) {

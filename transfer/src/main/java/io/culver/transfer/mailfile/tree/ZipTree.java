@@ -2,6 +2,7 @@ package io.culver.transfer.mailfile.tree;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.channels.SeekableByteChannel;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -39,11 +40,14 @@ final class ZipTree implements FileTree {
     }
 
     /** If the end of the file is missing, reads the archive sequentially as far as possible. */
-    static FileTree open(Path path, NameCharset names) throws IOException {
+    static FileTree open(Origin origin, NameCharset names) throws IOException {
+        SeekableByteChannel file = origin.channel();
         try {
-            return new ZipTree(path, ZipFile.builder().setPath(path).get(), names);
+            return new ZipTree(
+                    origin.path(), ZipFile.builder().setSeekableByteChannel(file).get(), names);
         } catch (IOException noDirectory) {
-            return new StreamedArchive(path, ArchiveKind.ZIP, names);
+            file.close();
+            return new StreamedArchive(origin, ArchiveKind.ZIP, names);
         }
     }
 

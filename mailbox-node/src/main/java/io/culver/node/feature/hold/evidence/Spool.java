@@ -1,13 +1,11 @@
 package io.culver.node.feature.hold.evidence;
 
-import io.culver.file.PrivateFiles;
+import io.culver.file.TemporaryFile;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
-import java.nio.channels.Channels;
-import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.util.function.Consumer;
 
@@ -15,12 +13,12 @@ import java.util.function.Consumer;
 final class Spool implements AutoCloseable {
     private static final int PIECE_OCTETS = 64 << 10;
 
-    private final FileChannel file;
+    private final TemporaryFile file;
     private final OutputStream buffer;
 
     Spool(Path directory) throws IOException {
-        file = PrivateFiles.openUnnamed(directory);
-        buffer = new BufferedOutputStream(Channels.newOutputStream(file), PIECE_OCTETS);
+        file = TemporaryFile.in(directory, true);
+        buffer = new BufferedOutputStream(file, PIECE_OCTETS);
     }
 
     void add(byte[] octets) {
@@ -35,8 +33,8 @@ final class Spool implements AutoCloseable {
     void writeTo(Consumer<byte[]> out) {
         try {
             buffer.flush();
-            InputStream in = Channels.newInputStream(file.position(0));
-            while (file.position() < file.size()) {
+            InputStream in = file.from(0);
+            for (long at = 0; at < file.size(); at += PIECE_OCTETS) {
                 out.accept(in.readNBytes(PIECE_OCTETS));
             }
         } catch (IOException e) {
