@@ -151,10 +151,10 @@ public final class WorkerPool implements DocumentReader, AutoCloseable {
     /** Returns an idle worker or a new one; absent if none can be started. */
     private Optional<Worker> acquire() {
         for (Optional<Worker> next = takeIdle(); next.isPresent(); next = takeIdle()) {
-            if (next.get().isInMemory() || settings.requiredMemory().isEmpty()) {
+            if (next.get().isInMemory() == settings.requiredMemory().isPresent()) {
                 return next;
             }
-            stop(next.get()); // the mailbox nodes have got master keys since its start
+            stop(next.get()); // the mailbox nodes have reported otherwise since its start
         }
         Worker started;
         try {

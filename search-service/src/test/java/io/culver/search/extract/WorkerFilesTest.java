@@ -101,7 +101,7 @@ class WorkerFilesTest {
     }
 
     @Test
-    void leaveTheDiskAsSoonAsTheStoreMayBeEncrypted() throws IOException {
+    void areOnTheDiskOnlyWhileTheStoreIsKnownToBePlain() throws IOException {
         isPlain.set(true);
         try (var workers = new ReadByWorkers(settings("a", memory))) {
             assertEquals(List.of(disk), placesWhileReading(workers));
@@ -121,6 +121,9 @@ class WorkerFilesTest {
             assertTrue(Stream.of("first", "second", "third").allMatch(text::contains), text);
             assertEquals(List.of(), below(disk.resolve("a")));
             assertFalse(hasWord(memory));
+
+            isPlain.set(true);
+            assertEquals(List.of(disk), placesWhileReading(workers));
         }
         assertEquals(List.of(), below(memory));
     }

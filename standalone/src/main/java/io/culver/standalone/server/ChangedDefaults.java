@@ -4,7 +4,10 @@ import io.culver.file.FileHandles;
 import io.culver.imap.limits.FrontendLimits;
 import io.culver.standalone.config.EncryptionSettings;
 import io.culver.standalone.config.Role;
+import io.culver.standalone.config.SearchSettings;
 import io.culver.standalone.config.Settings;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -63,12 +66,21 @@ public final class ChangedDefaults {
             if ((isAll || role == Role.SEARCH) && settings.search().attachments()) {
                 notes.add(
                         "searches of bodies fail while no worker for documents can start; if search_attachments_skipped_total has the reason 'start', mend that, or turn off culver.search.attachments");
+                notes.addAll(ofWorkers(settings.search()));
             }
             for (String advice : PlainPeers.check(settings)) {
                 notes.add(advice + "; until then, a new or finalized store refuses the connection");
             }
         }
         return notes;
+    }
+
+    /** A search node does not know here whether the store is encrypted. */
+    private static List<String> ofWorkers(SearchSettings search) {
+        return Files.isDirectory(Path.of(search.memoryDirectory()))
+                ? List.of()
+                : List.of(
+                        "with master keys, workers keep documents in memory, and none starts without culver.search.memory-directory; set it to a file system in memory");
     }
 
     private static List<String> ofEncryption(EncryptionSettings own) {

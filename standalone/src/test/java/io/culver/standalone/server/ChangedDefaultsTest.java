@@ -43,6 +43,13 @@ class ChangedDefaultsTest {
     }
 
     @Test
+    void namesAMissingDirectoryInMemory() {
+        String key = "culver.search.memory-directory";
+        List<String> notes = ChangedDefaults.of(Map.of(key, "/no/such"), false, PLENTY);
+        assertNames(key, notes.subList(1, notes.size()));
+    }
+
+    @Test
     void namesMasterKeysUnlessTheStoreIsPlainOnPurpose() {
         Map<String, Object> values =
                 new HashMap<>(Map.of("culver.mailbox.master-keys", "keys", DOCUMENTS, false));
