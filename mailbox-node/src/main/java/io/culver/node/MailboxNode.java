@@ -211,7 +211,6 @@ public final class MailboxNode implements AutoCloseable {
         AccessSetting.watchAll(history.trail());
         history.trail().onEvents(events.directory()::accessAdded);
         access = newAccessTopic(consent);
-        takeOver = new TakeOverTopic(core, access, events);
         figures = new FiguresTopic(core, process.data(), () -> site.site().known().serves());
         files = FileTopic.of(core);
         tasks = TaskTopic.of(core, access, files.files(), dispatcher, process.data());
@@ -236,6 +235,7 @@ public final class MailboxNode implements AutoCloseable {
                         () -> Stream.concat(tasks.sections(), files.files().sections()),
                         due);
         encryption = new EncryptionTopic(core, around);
+        takeOver = new TakeOverTopic(core, access, events, encryption::laterRotation);
         dispatcher.checkBy(sites::check);
         dispatcher.checkBy(backups::check);
         TOPICS.forEach(it -> it.addTo(this));

@@ -18,6 +18,7 @@ import io.culver.node.admin.lastbackup.LastBackup;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Commands;
 import io.culver.node.frame.api.PassingSection;
+import io.culver.node.frame.api.Repetition;
 import io.culver.node.frame.api.Topic;
 import io.culver.storage.Disk;
 import io.culver.storage.codec.MasterKeys;
@@ -166,6 +167,11 @@ public final class EncryptionTopic implements Topic {
 
     boolean isHeld(AccountId account) {
         return core.mail().owners().guard().keeps(account);
+    }
+
+    /** What a restored store must repeat of the rotations that led to this chain. */
+    public List<Repetition> laterRotation(KeyChain later, Runnable alive) {
+        return LaterRotation.plan(this, later, alive);
     }
 
     /** The keys that this node lacks, in words. Never blocks. */

@@ -123,7 +123,10 @@ public record RotateKeys(
     @Override
     public Rotated run(Call<EncryptionTopic> on, Consumer<Rotated> progress) {
         EncryptionTopic topic = EncryptionTopic.ofOperator(on);
-        String key = checkedKey(topic);
+        return rotateTo(topic, checkedKey(topic), progress);
+    }
+
+    static Rotated rotateTo(EncryptionTopic topic, String key, Consumer<Rotated> progress) {
         KeyChain chain = topic.rows().changeChain(it -> next(it, key));
         boolean wasActive = chain.rotated().isPresent();
         var sums = new AtomicReference<>(new Rotated(false, key, wasActive, 0, 0, 0, List.of()));

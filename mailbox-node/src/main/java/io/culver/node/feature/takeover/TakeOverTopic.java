@@ -8,6 +8,8 @@ import io.culver.mailbox.MailboxService;
 import io.culver.mailbox.NodeEnvironment;
 import io.culver.mailbox.owner.AccountOwners;
 import io.culver.mailbox.peer.StoreCopy;
+import io.culver.mailbox.store.KeyChain;
+import io.culver.mailbox.store.encryption.KeyRows;
 import io.culver.model.LoginName;
 import io.culver.node.feature.backup.Renewals;
 import io.culver.node.feature.hold.evidence.Order;
@@ -15,10 +17,12 @@ import io.culver.node.feature.webhook.WebhookTopic;
 import io.culver.node.frame.access.AccessTopic;
 import io.culver.node.frame.access.LaterAdministrators;
 import io.culver.node.frame.api.Caller;
+import io.culver.node.frame.api.Repetition;
 import io.culver.node.frame.api.Right;
 import io.culver.node.frame.api.TakeOver;
 import io.culver.node.frame.api.Topic;
 import io.culver.storage.Parallel;
+import io.culver.storage.codec.MasterKeys;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -39,13 +43,25 @@ public final class TakeOverTopic implements Topic, TakeOver {
     /** Each may have a whole account on the heap. */
     private static final int AT_ONCE = 8;
 
-    private record Source(OtherStores.Candidate candidate, Instant era) {}
+    private record Source(OtherStores.Candidate candidate, Instant era, Optional<KeyChain> keys) {
+        boolean isAfter(Instant own) {
+            return era.isAfter(own) || (era.equals(own) && candidate.lead() > 0);
+        }
+    }
+
+    /** Plans the rotations that a later chain of master keys shows. */
+    public interface Rotations {
+        List<Repetition> plan(KeyChain later, Runnable alive);
+    }
 
     private final RestoredParts here;
     private final StoreCopy copy;
+    private final Rotations rotations;
     private volatile OtherStores others = OtherStores.NONE;
 
-    public TakeOverTopic(MailboxService core, AccessTopic access, WebhookTopic events) {
+    public TakeOverTopic(
+            MailboxService core, AccessTopic access, WebhookTopic events, Rotations rotations) {
+        this.rotations = rotations;
         AccountService accounts = core.accounts();
         MailParts mail = core.mail();
         copy = core.copy();
@@ -86,6 +102,8 @@ public final class TakeOverTopic implements Topic, TakeOver {
                 done.add(source.era());
             }
         }
+        latest.flatMap(Source::keys)
+                .ifPresent(it -> findings.repeat("master key", () -> rotations.plan(it, alive)));
         return findings.result();
     }
 
@@ -100,10 +118,9 @@ public final class TakeOverTopic implements Topic, TakeOver {
         List<Source> all = new ArrayList<>();
         try {
             for (OtherStores.Candidate it : others.find(order.from(), findings::unreadable)) {
-                eraOf(it, findings)
-                        .filter(adopted::isAfter)
-                        .filter(era -> era.isAfter(own) || (era.equals(own) && it.lead() > 0))
-                        .ifPresent(era -> all.add(new Source(it, era)));
+                examine(it, findings)
+                        .filter(source -> adopted.isAfter(source.era()) && source.isAfter(own))
+                        .ifPresent(all::add);
             }
         } catch (RuntimeException failure) {
             findings.unreadable("the former store", String.valueOf(failure.getMessage()));
@@ -113,12 +130,18 @@ public final class TakeOverTopic implements Topic, TakeOver {
     }
 
     /** Absent for a copy that was never adopted. */
-    private Optional<Instant> eraOf(OtherStores.Candidate candidate, Findings findings) {
+    private Optional<Source> examine(OtherStores.Candidate candidate, Findings findings) {
         try (OtherStores.Opened opened = candidate.opener().get()) {
             StoreCopy marks = StoreCopy.of(opened.store(), here.node().clock());
-            return marks.hasNeverServed()
-                    ? Optional.empty()
-                    : Optional.of(marks.lastLoss().orElse(Instant.EPOCH));
+            if (marks.hasNeverServed()) {
+                return Optional.empty();
+            }
+            var keys =
+                    new KeyRows(
+                            opened.accounts().registry(), MasterKeys.NONE, here.node().random());
+            return Optional.of(
+                    new Source(
+                            candidate, marks.lastLoss().orElse(Instant.EPOCH), keys.soundChain()));
         } catch (RuntimeException failure) {
             findings.unreadable(candidate.place(), String.valueOf(failure.getMessage()));
             return Optional.empty();
