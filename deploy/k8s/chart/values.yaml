@@ -29,7 +29,7 @@ cassandra:
   port: 9042
   # Without TLS, its pods must be in config.private-networks.
   tls: true
-  # For the trial, and for restoreAccount.
+  # For the trial, and for the Jobs that open a backup: restoreAccount, restoreKeysFrom, recoverKey.
   image: cassandra:5.0.9
   storage: 5Gi
 
@@ -114,9 +114,20 @@ backup:
 # Installs for a restore of this backup, such as /backup/culver/2026-12-28T020004Z, or /backup/culver for the newest.
 # While it is set, no front end runs, and no backup.
 restore: ""
+# A later backup, whose keys that restore takes. The earlier master key is then not needed.
+restoreKeysFrom: ""
 
 # Brings one account back from a backup, while the cluster serves.
 restoreAccount:
+  name: ""
+  # Empty for the newest one in backup.directory.
+  backup: ""
+  # As restoreKeysFrom.
+  keysFrom: ""
+
+# Brings a lost data key back from a backup, while the cluster serves.
+recoverKey:
+  # An account's name or id, --installation, or --all.
   name: ""
   # Empty for the newest one in backup.directory.
   backup: ""

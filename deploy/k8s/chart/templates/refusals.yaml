@@ -29,8 +29,10 @@
 {{- end }}
 {{- $needs := dict "issuer" "host" "bucket.name" "bucket.endpoint bucket.networks" "console.host" "console.namespace console.proxies"
     "backup.claim" "backup.kubectlImage backup.apiNetworks cassandra.namespace"
-    "restore" "backup.claim" "restoreAccount.name" "backup.claim" "config.objects.role" "config.objects.sts-endpoint" }}
-{{- $features := pick $v "issuer" "host" "bucket" "console" "backup" "cassandra" "restore" "restoreAccount" "config" }}
+    "restore" "backup.claim" "restoreAccount.name" "backup.claim" "config.objects.role" "config.objects.sts-endpoint"
+    "restoreKeysFrom" "restore encryption" "restoreAccount.keysFrom" "encryption" "recoverKey.name" "backup.claim encryption" }}
+{{- $features := pick $v "issuer" "host" "bucket" "console" "backup" "cassandra" "restore" "restoreAccount" "config"
+    "restoreKeysFrom" "recoverKey" "encryption" }}
 {{- $flat := include "culver.keys" $features | fromYaml }}
 {{- range $feature, $others := $needs }}
   {{- range splitList " " $others }}
@@ -47,4 +49,7 @@
 {{- end }}
 {{- if and $v.restore (or $v.restoreAccount.name $v.load.parts) }}
   {{- fail "restore excludes restoreAccount and load: open the store first" }}
+{{- end }}
+{{- if and (default dict $v.recoverKey).name $v.restoreAccount.name }}
+  {{- fail "recoverKey excludes restoreAccount: run one after the other" }}
 {{- end }}

@@ -75,3 +75,13 @@ volumes:
   - {name: data, emptyDir: {}}
   - {name: tmp, emptyDir: {}}
 {{- end }}
+
+{{/* Moves the container of such a .pod into Cassandra's image, whose program opens backups. Culver is then in /tools/culver. */}}
+{{- define "culver.inCassandraImage" -}}
+{{- $job := first .pod.containers }}
+{{- $tools := list (dict "name" "tools" "mountPath" "/tools") }}
+{{- $copy := dict "name" "copy" "command" (list "cp" "-R" "--preserve=timestamps" "/opt/culver" "/tools/") "volumeMounts" $tools }}
+{{- $_ := set .pod "initContainers" (append .pod.initContainers (merge $copy (pick $job "image" "securityContext"))) }}
+{{- $_ = set $job "image" .root.Values.cassandra.image }}
+{{- $_ = set $job "workingDir" "/tmp" }}
+{{- end }}

@@ -1,5 +1,7 @@
-{{- if (default dict .Values.restoreAccount).name }}
 {{- $v := .Values }}
+{{- $isForKey := (default dict $v.recoverKey).name }}
+{{- $order := ternary $v.recoverKey $v.restoreAccount (not (empty $isForKey)) | default dict }}
+{{- if $order.name }}
 {{- $role := (include "culver.roles" . | fromYaml).mailbox }}
 {{- $mailbox := include "culver.pod" (dict "root" . "role" $role) | fromYaml }}
 {{- $server := first $mailbox.containers }}
@@ -7,8 +9,7 @@
 {{- $job := first $pod.containers }}
 
 {{- $tools := list (dict "name" "tools" "mountPath" "/tools") }}
-{{- $copy := dict "name" "copy" "command" (list "cp" "-R" "--preserve=timestamps" "/opt/culver" "/tools/") "volumeMounts" $tools }}
-{{- $_ := set $pod "initContainers" (append $pod.initContainers (merge $copy (pick $job "image" "securityContext"))) }}
+{{- include "culver.inCassandraImage" (dict "root" . "pod" $pod) }}
 
 {{- /* It reads Cassandra and the bucket as a mailbox pod does. */}}
 {{- $unneeded := list "services" "expected" "imports" "rspamd" }}
@@ -19,13 +20,14 @@
 {{- range $pod.volumes }}{{ if has .name (list "tools" "storage") }}{{ $volumes = append $volumes . }}{{ end }}{{ end }}
 {{- $env := list }}
 {{- range $server.env }}{{ if ne .name "CULVER_JAVA_OPTS" }}{{ $env = append $env . }}{{ end }}{{ end }}
-{{- $backup := $v.restoreAccount.backup | default $v.backup.directory }}
-{{- range $name, $value := dict "ACCOUNT" $v.restoreAccount.name "BACKUP" $backup "CLUSTER" $v.backup.cluster "HOME" "/tmp" }}
+{{- $backup := $order.backup | default $v.backup.directory }}
+{{- $variables := dict "ACCOUNT" $order.name "BACKUP" $backup "KEYS_FROM" (default "" $order.keysFrom) "CLUSTER" $v.backup.cluster }}
+{{- range $name, $value := set $variables "HOME" "/tmp" }}
   {{- $env = append $env (dict "name" $name "value" $value) }}
 {{- end }}
 
-{{- $own := dict "image" $v.cassandra.image "command" (list "sh" "-c" (.Files.Get "files/restore-account")) "workingDir" "/tmp" }}
-{{- $_ = set $pod "containers" (list (merge $own (dict "env" $env "volumeMounts" $mounts) (omit $job "args"))) }}
+{{- $own := dict "command" (list "sh" "-c" (.Files.Get (empty $isForKey | ternary "files/restore-account" "files/recover-key"))) }}
+{{- $_ := set $pod "containers" (list (merge $own (dict "env" $env "volumeMounts" $mounts) (omit $job "args"))) }}
 {{- $_ = set $pod "volumes" $volumes }}
 {{- $_ = set $pod "serviceAccountName" "restore-account" }}
 apiVersion: batch/v1

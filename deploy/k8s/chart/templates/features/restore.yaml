@@ -2,7 +2,16 @@
 {{- $args := list "restore" "--config=/etc/culver/config/culver.yml" "--on=sh /etc/culver/backup/on-node {}" }}
 {{- $args = concat $args (list (print "--loader=" .Values.backup.loader) .Values.restore) }}
 {{- with .Values.backup.cluster }}{{ $args = append $args (print "--from-cluster=" .) }}{{ end }}
+{{- with .Values.restoreKeysFrom }}{{ $args = append $args (print "--keys-from=" .) }}{{ end }}
 {{- $pod := include "culver.backupPod" (dict "root" . "args" $args "decrypts" .Values.encryption) }}
+{{- if .Values.restoreKeysFrom }}
+  {{- $moved := fromYaml $pod }}
+  {{- include "culver.inCassandraImage" (dict "root" . "pod" $moved) }}
+  {{- $job := first $moved.containers }}
+  {{- $_ := set $job "command" (list "/tools/culver/bin/culver") }}
+  {{- $_ = set $job "env" (append $job.env (dict "name" "HOME" "value" "/tmp")) }}
+  {{- $pod = toYaml $moved }}
+{{- end }}
 # Mailbox pods wait until this Job has loaded the keyspace.
 apiVersion: batch/v1
 kind: Job

@@ -99,6 +99,9 @@ class ChartTest {
                 PRODUCTION,
                 FEATURES + " --set load.parts=2,all.maxReplicas=9",
                 FEATURES + " --set restore=/backup/culver",
+                FEATURES
+                        + " --set encryption=true,restore=/backup/old,restoreKeysFrom=/backup/culver",
+                FEATURES + " --set encryption=true,recoverKey.name=--all",
                 FEATURES + " -f examples/bucket-role.yaml --set restoreAccount.name=ada"
             })
     void rendersTheSameKnownFieldsEachTimeAndOwnsNoKey(String options)
@@ -143,6 +146,8 @@ class ChartTest {
                     bucket.name=mail                      | bucket.endpoint is missing
                     restore=/backup/culver                | backup.claim is missing
                     restoreAccount.name=ada               | backup.claim is missing
+                    restoreKeysFrom=/backup/culver        | restore is missing
+                    recoverKey.name=ada                   | backup.claim is missing
                     config.objects.role=arn               | sts-endpoint is missing
                     """)
     void refusesByName(String value, String name) throws IOException, InterruptedException {
@@ -217,6 +222,34 @@ class ChartTest {
         String notes =
                 run(0, "helm install mail chart --dry-run=client " + FEATURES + " --set " + value);
         assertEquals(warns, notes.contains("keys to the bucket's mail in plain"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    restore=/backup/old,restoreKeysFrom=/backup/later             | --keys-from=/backup/later
+                    restoreAccount.name=ada,restoreAccount.keysFrom=/backup/later | "KEYS_FROM","value":"/backup/later"
+                    recoverKey.name=ada                                           | encryption recover-key --print
+                    """)
+    void aJobThatReadsKeysHasCassandraAndCulver(String values, String order)
+            throws IOException, InterruptedException {
+        JsonNode pod =
+                chart(FEATURES + " --set encryption=true,cassandra.image=reader," + values)
+                        .entrySet()
+                        .stream()
+                        .filter(it -> it.getKey().startsWith("Job restore"))
+                        .map(it -> it.getValue().at("/spec/template/spec"))
+                        .findFirst()
+                        .orElseThrow();
+        JsonNode job = pod.at("/containers/0");
+
+        assertEquals("reader", job.path("image").asString());
+        assertTrue(job.path("command").toString().contains("/tools/culver/bin/culver"));
+        assertTrue(job.toString().contains(order), job::toString);
+        assertFalse(pod.path("initContainers").toString().contains("reader"));
+        assertTrue(pod.path("initContainers").toString().contains("/opt/culver"));
     }
 
     @Test
