@@ -11,6 +11,7 @@ import static io.culver.standalone.operator.EncryptionContract.keyOf;
 import static io.culver.standalone.operator.MasterKeyFile.fingerprint;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.accounts.store.Registry;
@@ -23,9 +24,13 @@ import io.culver.mailbox.store.encryption.codec.KeyCodec;
 import io.culver.model.AccountId;
 import io.culver.model.Octets;
 import io.culver.standalone.Commands;
+import io.culver.standalone.past.FolderArchive;
+import io.culver.standalone.server.LoggedLines;
 import io.culver.storage.codec.MasterKeys;
 import io.culver.storage.codec.SealingKeys;
 import io.culver.storage.embedded.EmbeddedConfig;
+import io.culver.testkit.EarlierVersion;
+import io.culver.testkit.proof.Proof;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,34 +38,44 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Keys come back from backups of the embedded store. */
-@Tag("slow")
+/** Keys come back from backups of the embedded store. {@link KeyRecoveryIT} has Cassandra. */
+@Proof
 @Timeout(300)
 class KeyRecoveryTest {
     @TempDir private Path folder;
 
     private final Desk.AheadClock clock = new Desk.AheadClock();
+    private final LoggedLines log = new LoggedLines("TEXT");
     private MasterKeyFile masters;
 
     @BeforeEach
     void writeKeys() throws IOException {
+        log.listen();
         masters = new MasterKeyFile(folder.resolve("master-keys"));
         Files.writeString(
                 folder.resolve("culver.yml"),
                 "culver.mailbox.master-keys: " + folder.resolve("master-keys"));
+    }
+
+    @AfterEach
+    void leaveLog() {
+        log.leave();
     }
 
     private String[] settings() {
@@ -145,7 +160,7 @@ class KeyRecoveryTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"deleted", "damaged", "wrong"})
-    void aKeyReturnsFromBeforeItsMasterKeyWasRetired(String loss) throws IOException {
+    void aKeyReturnsFromBeforeItsMasterKeyWasRetired(String loss) throws Exception {
         try (Site site = open("a")) {
             AccountId ada = add(site, "ada");
             Path old = backUp(site, "old");
@@ -160,6 +175,7 @@ class KeyRecoveryTest {
             String command =
                     "encryption recover-key ada --from=%s --safe-copy=%s".formatted(old, safe);
             assertSays("ada: its data key is back", site.must(command));
+            log.await("event.action=\"recover-data-key\"", ada.toString(), "success");
 
             assertTrue(deliver(site, "ada", "third").startsWith("250"));
             assertHas(site, "ada", "first", "second", "third");
@@ -288,6 +304,117 @@ class KeyRecoveryTest {
             site.must("encryption recover-key --all --from=" + own);
             assertHas(site, "ada", "first");
             assertTrue(keyOf(site, bob).isEmpty());
+        }
+    }
+
+    @Test
+    void aBackupOutlivesItsMasterKeyButNotAnErasure() throws IOException {
+        try (Site site = open("a")) {
+            Map<String, AccountId> ids = new TreeMap<>();
+            Stream.of("live", "erased", "lately", "returned")
+                    .forEach(it -> ids.put(it, add(site, it)));
+            site.must("export --account=live --background");
+            Path old = backUp(site, "old");
+            Path pack = folder.resolve("pack");
+            site.must("account pack returned " + pack);
+            erase(site, "returned");
+            clock.advance(LONG);
+            var _ = rotate(site, "between");
+            site.must("account unpack --replace " + pack);
+            erase(site, "erased");
+            clock.advance(LONG);
+            erase(site, "lately");
+            var _ = add(site, "young");
+            Path later = rotate(site, "later");
+
+            assertSays("--keys-from", restore(1, folder.resolve("c"), old));
+            assertSays(
+                    "--keys-from",
+                    assertThrows(RuntimeException.class, () -> site.restore(old)).toString());
+            String said = restore(site, old, "--keys-from=" + later);
+
+            for (String name : List.of("erased", "returned")) {
+                assertSays(
+                        "%s (%s) stays closed"
+                                .formatted(name, Objects.requireNonNull(ids.get(name))),
+                        said);
+                assertTrue(keyOf(site, Objects.requireNonNull(ids.get(name))).isEmpty());
+            }
+            assertSays("accounts without their keys: 2", said);
+            site.run("cluster adopt --as-backed-up");
+            for (String name : List.of("live", "lately")) {
+                assertHas(site, name, "first");
+                assertEquals(
+                        Set.of(fingerprint(3)), forms(site, Objects.requireNonNull(ids.get(name))));
+            }
+            assertTrue(deliver(site, "erased", "waits").startsWith("4"));
+            site.must("task list");
+
+            Path safe = Files.writeString(folder.resolve("safe"), MasterKeyFile.key(1));
+            site.must("account delete erased");
+            assertRefused(
+                    site,
+                    Objects.requireNonNull(ids.get("erased")),
+                    "--all --from=%s --safe-copy=%s".formatted(old, safe),
+                    "erased: not recovered");
+            assertHas(site, "returned", "first");
+            site.must("account delete --now live");
+            masters.addKey();
+            site.must(masters.rotate());
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aRetiredMasterKeyIsNotSilentlyActiveAgain(boolean hasLaterKey) throws IOException {
+        try (Site site = open("a")) {
+            AccountId ada = add(site, "ada");
+            Path old = backUp(site, "old");
+            var _ = rotate(site, "later");
+            masters.set(hasLaterKey ? List.of(1, 2) : List.of(1));
+            var _ = restore(site, old);
+
+            assertSays(fingerprint(2) + " is active again", site.must("cluster adopt --preview"));
+            assertEquals(Set.of(fingerprint(1)), forms(site, ada));
+            Site.Ended adoption = site.run("cluster adopt");
+
+            assertEquals(hasLaterKey ? 0 : 1, adoption.exit(), adoption.output());
+            if (hasLaterKey) {
+                masters.set(List.of(2));
+                site.restart(settings());
+                assertEquals(Set.of(fingerprint(2)), forms(site, add(site, "bob")));
+            } else {
+                assertSays("until 'culver encryption rotate'", adoption.output());
+            }
+            assertHas(site, "ada", "first");
+        }
+    }
+
+    /** Its rows of tasks and files are encrypted with the master key itself. */
+    @Test
+    void theLastReleasesStoreGivesAndTakesKeys() throws IOException {
+        Path recorded = EarlierVersion.SEVENTH.recorded("encrypted-embedded.zip");
+        FolderArchive.unpack(recorded, folder.resolve("recorded"));
+        FolderArchive.unpack(recorded, folder.resolve("a/store"));
+        Path file = folder.resolve("master-keys");
+        String former = Files.readString(EarlierVersion.SEVENTH.recorded("master-keys"));
+        Files.writeString(file, former);
+        try (Site site = open("a")) {
+            Path old = backUp(site, "old");
+            lose(site, site.idOf("alice").orElseThrow(), Encryption.INSTALLATION);
+            site.must("encryption recover-key --all --from=" + folder.resolve("recorded"));
+            site.must("account verify --content alice");
+
+            Files.writeString(file, MasterKeyFile.key(2) + "\n" + former);
+            site.must(masters.rotate());
+            Path later = backUp(site, "later");
+            masters.set(List.of(2));
+            assertFalse(restore(site, old, "--keys-from=" + later).contains("stays closed"));
+
+            site.must("cluster adopt");
+            site.must("account verify --all --content");
+            site.must("task list");
+            site.must("account delete --now alice");
         }
     }
 

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /** Saves a data directory as a ZIP file, without RocksDB's text logs. */
-final class FolderArchive {
+public final class FolderArchive {
     private FolderArchive() {}
 
     static void pack(Path folder, Path archive) throws IOException {
@@ -20,7 +20,7 @@ final class FolderArchive {
         }
     }
 
-    static void unpack(Path archive, Path folder) throws IOException {
+    public static void unpack(Path archive, Path folder) throws IOException {
         try (FileSystem zip = open(archive, Map.of())) {
             copy(zip.getPath("/"), folder);
         }
