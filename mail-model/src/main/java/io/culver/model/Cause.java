@@ -1,5 +1,8 @@
 package io.culver.model;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import java.util.function.Supplier;
+
 /** The {@link Reason}s that need no further value. Their names are sent between processes. */
 public enum Cause implements Reason {
     DISK_FULL(MailError.UNAVAILABLE, "The store's disk is full"),
@@ -55,5 +58,28 @@ public enum Cause implements Reason {
     /** A refusal whose text continues with a detail. */
     public MailException because(String detail) {
         return new MailException(error, this, text + ": " + detail);
+    }
+
+    /** The result of a call, or the other value if the call is refused for this cause. */
+    public <T> T otherwise(Supplier<T> call, T other) {
+        try {
+            return call.get();
+        } catch (MailException failure) {
+            if (!failure.has(this)) {
+                throw failure;
+            }
+            return other;
+        }
+    }
+
+    /** Runs a step, and returns false if it is refused for this cause. */
+    @CanIgnoreReturnValue
+    public boolean passes(Runnable step) {
+        return otherwise(
+                () -> {
+                    step.run();
+                    return true;
+                },
+                false);
     }
 }

@@ -3,11 +3,16 @@ package io.culver.house;
 import io.culver.node.NodeCatalogue;
 import io.culver.storage.catalogue.Bound;
 import io.culver.storage.catalogue.Fate;
+import io.culver.storage.catalogue.Secrecy;
 import io.culver.storage.catalogue.Section;
 import io.culver.storage.catalogue.StoredTable;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -20,6 +25,10 @@ final class CatalogueReference {
                     .sorted(Comparator.comparing(Section::form))
                     .toList();
     private static final String FATE = "Whose | Standby | Pack, move | Rename | Erased | New life";
+
+    private static final String SECRECY = "Encrypted with | Or readable, because";
+    private static final String OF_ACCOUNT = "the account's key";
+    private static final String OF_INSTALLATION = "the installation's key";
 
     private CatalogueReference() {}
 
@@ -34,8 +43,67 @@ final class CatalogueReference {
             case "section-fates" -> sections(FATE, it -> cells(it.fate()));
             case "table-holds" -> tables("Legal hold | Rescue", it -> holdAndRescue(it.fate()));
             case "section-holds" -> sections("Legal hold | Rescue", it -> holdAndRescue(it.fate()));
+            case "table-secrecy" -> tables(SECRECY, it -> cells(it.secrecy(), keyOf(it)));
+            case "section-secrecy" -> sections(SECRECY, it -> cells(it.secrecy(), keyOf(it)));
+            case "encryption" -> encrypted() + "\n" + readable();
             default -> throw new IllegalArgumentException("the catalogue has no part " + name);
         };
+    }
+
+    private static String keyOf(StoredTable table) {
+        if (table.secrecy().equals(Secrecy.BY_SECTION)) {
+            return table.secrecy().what();
+        }
+        return keyOf(table.secrecy(), table.fate().holder() == Fate.Holder.ACCOUNT);
+    }
+
+    private static String keyOf(Section section) {
+        return keyOf(section.secrecy(), section.isFoundByAccount());
+    }
+
+    private static String keyOf(Secrecy secrecy, boolean isOfAccount) {
+        return switch (secrecy.key()) {
+            case NONE -> "";
+            case DATA_KEY -> isOfAccount ? OF_ACCOUNT : OF_INSTALLATION;
+            case OWNERS_KEY -> "the account's key, or one that each rotation replaces";
+            case HIDDEN_NAMES -> "a key that each rotation replaces";
+        };
+    }
+
+    private static String cells(Secrecy secrecy, String key) {
+        return key + " | " + secrecy.why();
+    }
+
+    /** Each declaration with its key. */
+    private static Stream<Map.Entry<Secrecy, String>> declared() {
+        return Stream.concat(
+                TABLES.stream()
+                        .filter(it -> !it.secrecy().equals(Secrecy.BY_SECTION))
+                        .map(it -> Map.entry(it.secrecy(), keyOf(it))),
+                SECTIONS.stream().map(it -> Map.entry(it.secrecy(), keyOf(it))));
+    }
+
+    private static String encrypted() {
+        Map<String, Set<String>> byKey = new LinkedHashMap<>();
+        declared()
+                .filter(it -> it.getKey().key() != Section.Key.NONE)
+                .forEach(it ->
+                        byKey.computeIfAbsent(it.getValue(), _ -> new LinkedHashSet<>())
+                                .add(it.getKey().what()));
+        return markdown(
+                "Encrypted | With",
+                byKey.entrySet().stream()
+                        .map(it -> String.join("; ", it.getValue()) + " | " + it.getKey()));
+    }
+
+    private static String readable() {
+        return markdown(
+                "Still readable | Why",
+                declared()
+                        .map(Map.Entry::getKey)
+                        .filter(it -> it.key() == Section.Key.NONE)
+                        .map(it -> it.what() + " | " + it.why())
+                        .distinct());
     }
 
     private static String tables(String header, Function<StoredTable, String> cells) {

@@ -12,6 +12,7 @@ import io.culver.storage.catalogue.Bound;
 import io.culver.storage.catalogue.Catalogue;
 import io.culver.storage.catalogue.Erasure;
 import io.culver.storage.catalogue.Fate;
+import io.culver.storage.catalogue.Secrecy;
 import io.culver.storage.catalogue.Section;
 import io.culver.storage.catalogue.StoredTable;
 import io.culver.storage.embedded.ColumnFamily;
@@ -128,6 +129,18 @@ class CatalogueTest {
         assertThrows(
                 IllegalArgumentException.class,
                 () -> new Section("toy", "domain", "a toy", bound, ofDomain));
+    }
+
+    @Test
+    void anAccountsRowsGetItsOwnKeyOrSayWhyNot() {
+        for (Section section : CATALOGUE.sections()) {
+            boolean isShredded =
+                    section.isFoundByAccount() || section.encryption() != Section.Key.DATA_KEY;
+            assertTrue(
+                    isShredded || section.fate().holder() != Fate.Holder.ACCOUNT,
+                    section + " would get the installation's key, which no erasure reaches");
+        }
+        assertThrows(IllegalArgumentException.class, () -> Secrecy.readable("toys", " "));
     }
 
     private static String example(Section section) {

@@ -66,6 +66,12 @@ class ReferenceTest {
         }
     }
 
+    @Test
+    void saysWhatIsEncryptedAsItIsDeclared() throws IOException {
+        Path page = tree.root().resolve("docs/operating/encryption.md");
+        assertCurrent(page, filled(page, CatalogueReference::part));
+    }
+
     /** The page with each generated part made anew from the name in its marker. */
     private static String filled(Path page, UnaryOperator<String> part) throws IOException {
         Matcher parts = GENERATED.matcher(Files.readString(page));

@@ -2,6 +2,8 @@ package io.culver.accounts.credential;
 
 import io.culver.accounts.access.ExtraCredential.ActsForOthers;
 import io.culver.model.AccountId;
+import io.culver.model.Cause;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 
 /** Users who may act for all others, such as programs that move mail or groupware. */
@@ -33,7 +35,14 @@ public final class ActingUsers {
         onRevocation.accept(account, ActsForOthers.ID);
     }
 
+    /** Also while the account's data key is missing, as it is shown and deleted then, too. */
     public boolean contains(AccountId account) {
+        return Cause.MISSING_KEY
+                .otherwise(() -> Optional.of(isStored(account)), Optional.<Boolean>empty())
+                .orElseGet(() -> credentials.has(account, ActsForOthers.ID));
+    }
+
+    private boolean isStored(AccountId account) {
         return !CredentialRepository.all(credentials.list(account), ActsForOthers.class).isEmpty();
     }
 }

@@ -106,7 +106,7 @@ public final class CredentialRepository {
 
     /** Also finds one that is damaged. */
     boolean has(AccountId account, String id) {
-        return store.list(account).stream().anyMatch(it -> it.id().equals(id));
+        return store.has(account, id);
     }
 
     /** Deletes a credential. Returns false if there is none. */

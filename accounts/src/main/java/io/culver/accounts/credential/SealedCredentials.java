@@ -36,6 +36,11 @@ public final class SealedCredentials implements CredentialStore {
     }
 
     @Override
+    public boolean has(AccountId account, String id) {
+        return store.has(account, id);
+    }
+
+    @Override
     public boolean add(AccountId account, StoredCredential credential) {
         return store.add(account, credential.with(seal(account, credential)));
     }

@@ -11,7 +11,6 @@ import io.culver.accounts.store.AccountStore;
 import io.culver.accounts.store.DirectoryEntry;
 import io.culver.accounts.store.Intent;
 import io.culver.accounts.store.PasswordHash;
-import io.culver.accounts.store.StoredLogins;
 import io.culver.model.AccountId;
 import io.culver.model.GroupName;
 import io.culver.model.LoginName;
@@ -443,7 +442,7 @@ public final class Accounts {
 
     /** The time of the last recorded login. Repeated logins are recorded about an hour later. */
     public Optional<Instant> lastLogin(AccountId account) {
-        return store.logins().find(account).flatMap(StoredLogins::last);
+        return Optional.ofNullable(lastLogins(List.of(account)).get(account));
     }
 
     /** The times of the last logins of those of some accounts that had one. */

@@ -7,6 +7,7 @@ import io.culver.accounts.store.DirectoryEntry;
 import io.culver.accounts.store.Registry;
 import io.culver.accounts.store.SharingRecords;
 import io.culver.model.AccountId;
+import io.culver.model.Cause;
 import io.culver.model.LoginName;
 import io.culver.model.MailException;
 import io.culver.model.Octets;
@@ -100,7 +101,7 @@ public final class MtaLogins {
         try {
             boolean isDone = !allNodesRecord.getAsBoolean();
             for (int i = 0; i < AccountLimits.LOST_RACES && !isDone; i++) {
-                isDone = add(user.user(), line);
+                isDone = add(registry.ownedBy(user.account()), user.user(), line);
             }
         } catch (MailException failure) {
             log.atWarn()
@@ -110,7 +111,7 @@ public final class MtaLogins {
         }
     }
 
-    private boolean add(LoginName name, Line line) {
+    private boolean add(Registry owned, LoginName name, Line line) {
         Optional<Registry.Row> row = find(name);
         List<Line> known = row.map(MtaLogins::lines).orElse(List.of());
         if (known.stream().map(Line::text).anyMatch(line.text()::equals)) {
@@ -123,8 +124,8 @@ public final class MtaLogins {
                         .collect(Collectors.joining("\n"));
         Octets value = Octets.wrap(text.getBytes(StandardCharsets.UTF_8));
         return row.isPresent()
-                ? registry.replace(row.get(), value)
-                : registry.add(new Registry.Row(section(name), key(name), value));
+                ? owned.replace(row.get(), value)
+                : owned.add(new Registry.Row(section(name), key(name), value));
     }
 
     /**
@@ -141,6 +142,9 @@ public final class MtaLogins {
         Optional<DirectoryEntry> holder = credentials.directory().findQuickly(name);
         if (holder.isEmpty()) {
             return true;
+        }
+        if (row.get().value().equals(Registry.LOCKED)) {
+            throw Cause.MISSING_KEY.refusal();
         }
         AccountId account = holder.get().account();
         PresentCredentials.Found present = credentials.find(account, name);

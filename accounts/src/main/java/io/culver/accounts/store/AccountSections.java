@@ -11,6 +11,7 @@ import static io.culver.storage.catalogue.Fate.Standby.SHIPPED;
 import io.culver.storage.catalogue.Bound;
 import io.culver.storage.catalogue.Erasure;
 import io.culver.storage.catalogue.Fate;
+import io.culver.storage.catalogue.Secrecy;
 import io.culver.storage.catalogue.Section;
 import java.util.List;
 
@@ -22,7 +23,8 @@ public final class AccountSections {
                     "domain",
                     "none",
                     new Bound("all domains", "those that were removed"),
-                    Fate.ofDomain(SHIPPED, SKIPPED, Erasure.byTopic("by `domain remove`")));
+                    Fate.ofDomain(SHIPPED, SKIPPED, Erasure.byTopic("by `domain remove`")),
+                    Secrecy.NAMES);
 
     public static final Section LEDGER =
             new Section(
@@ -31,7 +33,8 @@ public final class AccountSections {
                     "its settings, sums and reservations, framed as in `domain.proto`",
                     Bound.readByName("1"),
                     Fate.ofDomain(SHIPPED, AS_SETTING, Erasure.byTopic("by `domain remove`"))
-                            .onRename("counted anew"));
+                            .onRename("counted anew"),
+                    Secrecy.SETTINGS);
 
     public static final Section MEMBER =
             new Section(
@@ -41,7 +44,8 @@ public final class AccountSections {
                     new Bound(
                             "1, and 2 during a renaming", "the domains that the account has left"),
                     Fate.ofAccount(SHIPPED, REBUILT, RETAINED, SKIPPED, Erasure.WITH_LOG)
-                            .onRename("rewritten"));
+                            .onRename("rewritten"),
+                    Secrecy.NAMES);
 
     public static final Section DOMAIN_NAMES =
             new Section(
@@ -56,7 +60,8 @@ public final class AccountSections {
                                     IGNORED,
                                     SKIPPED,
                                     Erasure.byTopic("at the deletion"))
-                            .onRename("rewritten"));
+                            .onRename("rewritten"),
+                    Secrecy.NAMES);
 
     public static final Section DOMAIN_INDEX =
             new Section(
@@ -64,7 +69,8 @@ public final class AccountSections {
                     "`state`",
                     "how far the index of the domains' names is built",
                     new Bound("1", "none"),
-                    Fate.ofInstallation(SHIPPED, SKIPPED, Erasure.NAMES_NOBODY));
+                    Fate.ofInstallation(SHIPPED, SKIPPED, Erasure.NAMES_NOBODY),
+                    Secrecy.NUMBERS);
 
     public static final Section QUOTAS =
             new Section(
@@ -72,7 +78,8 @@ public final class AccountSections {
                     "`generation`",
                     "the number of changes of standard quotas",
                     new Bound("1", "none"),
-                    Fate.ofInstallation(SHIPPED, SKIPPED, Erasure.NAMES_NOBODY));
+                    Fate.ofInstallation(SHIPPED, SKIPPED, Erasure.NAMES_NOBODY),
+                    Secrecy.NUMBERS);
 
     public static final Section GROUPS =
             new Section(
@@ -81,7 +88,8 @@ public final class AccountSections {
                     "none: the index of all groups",
                     new Bound(
                             "a 32nd of the groups that ever had users", "those of removed domains"),
-                    Fate.ofDomain(SHIPPED, SKIPPED, Erasure.byTopic("by `domain remove`")));
+                    Fate.ofDomain(SHIPPED, SKIPPED, Erasure.byTopic("by `domain remove`")),
+                    Secrecy.NAMES);
 
     public static final Section GROUPS_OF =
             new Section(
@@ -89,7 +97,8 @@ public final class AccountSections {
                     "group",
                     "none: the index of a domain's groups",
                     new Bound("those of the domain", "those of its former holder"),
-                    Fate.ofDomain(SHIPPED, SKIPPED, Erasure.byTopic("by `domain remove`")));
+                    Fate.ofDomain(SHIPPED, SKIPPED, Erasure.byTopic("by `domain remove`")),
+                    Secrecy.NAMES);
 
     public static final Section GROUP_ADDRESSES =
             new Section(
@@ -97,7 +106,8 @@ public final class AccountSections {
                     "address",
                     "the name of the group that gets its mail",
                     new Bound("5,000", "those that were removed"),
-                    Fate.ofDomain(SHIPPED, AS_SETTING, Erasure.byTopic("by `domain remove`")));
+                    Fate.ofDomain(SHIPPED, AS_SETTING, Erasure.byTopic("by `domain remove`")),
+                    Secrecy.NAMES);
 
     public static final Section ADDRESSES_OF =
             new Section(
@@ -105,7 +115,8 @@ public final class AccountSections {
                     "address",
                     "none: the index of a group's addresses",
                     new Bound("50", "those that were removed"),
-                    Fate.ofDomain(SHIPPED, SKIPPED, Erasure.byTopic("by `domain remove`")));
+                    Fate.ofDomain(SHIPPED, SKIPPED, Erasure.byTopic("by `domain remove`")),
+                    Secrecy.NAMES);
 
     public static final Section SUSPENDED =
             new Section(
@@ -113,7 +124,8 @@ public final class AccountSections {
                     "domain",
                     "none",
                     new Bound("10,000", "those that were resumed"),
-                    Fate.ofDomain(SHIPPED, AS_SETTING, Erasure.byTopic("by `domain remove`")));
+                    Fate.ofDomain(SHIPPED, AS_SETTING, Erasure.byTopic("by `domain remove`")),
+                    Secrecy.NAMES);
 
     public static final Section CHANGES =
             new Section(
@@ -121,7 +133,8 @@ public final class AccountSections {
                     "`suspensions`, `group-addresses`",
                     "the number of their changes",
                     Bound.readByName("2"),
-                    Fate.ofInstallation(SHIPPED, SKIPPED, Erasure.NAMES_NOBODY));
+                    Fate.ofInstallation(SHIPPED, SKIPPED, Erasure.NAMES_NOBODY),
+                    Secrecy.NUMBERS);
 
     public static final Section NAMES_IN_USE =
             new Section(
@@ -129,7 +142,8 @@ public final class AccountSections {
                     "`in-use`",
                     "none: login names are recorded, for a receiver or a standby",
                     new Bound("1", "none"),
-                    Fate.ofInstallation(DERIVED, SKIPPED, Erasure.NAMES_NOBODY));
+                    Fate.ofInstallation(DERIVED, SKIPPED, Erasure.NAMES_NOBODY),
+                    Secrecy.NUMBERS);
 
     public static final Section NAMES =
             new Section(
@@ -138,7 +152,8 @@ public final class AccountSections {
                     "its login names with their times, as in `logins.proto`",
                     Bound.readByName("N / 1,024"),
                     Fate.ofAccount(DERIVED, REBUILT, RETAINED, SKIPPED, Erasure.WITH_LOG)
-                            .onRename("adds the name"));
+                            .onRename("adds the name"),
+                    Secrecy.DIRECTORY);
 
     public static final Section INTENTS =
             new Section(
@@ -151,7 +166,8 @@ public final class AccountSections {
                             Fate.Pack.STAYS,
                             IGNORED,
                             SKIPPED,
-                            Erasure.byTopic("at the operation's end")));
+                            Erasure.byTopic("at the operation's end")),
+                    Secrecy.WORK);
 
     public static final Section LEFT =
             new Section(
@@ -159,7 +175,8 @@ public final class AccountSections {
                     Section.ACCOUNT_ID,
                     "none: the LDAP directory no longer has the person",
                     Bound.readByName("such accounts / 4,096"),
-                    Fate.ofAccount(SHIPPED, Fate.Pack.STAYS, IGNORED, SKIPPED, Erasure.WITH_MAIL));
+                    Fate.ofAccount(SHIPPED, Fate.Pack.STAYS, IGNORED, SKIPPED, Erasure.WITH_MAIL),
+                    Secrecy.NUMBERS);
 
     public static final Section LDAP_ENTRIES =
             new Section(
@@ -167,8 +184,8 @@ public final class AccountSections {
                     Section.ACCOUNT_ID,
                     "the ids of its LDAP entries in hexadecimal, with spaces between them",
                     Bound.readByName("such accounts / 4,096"),
-                    Fate.ofAccount(
-                            SHIPPED, Fate.Pack.CARRIED, IGNORED, SKIPPED, Erasure.WITH_MAIL));
+                    Fate.ofAccount(SHIPPED, Fate.Pack.CARRIED, IGNORED, SKIPPED, Erasure.WITH_MAIL),
+                    Secrecy.LINKS);
 
     public static final Section LDAP_HOLDERS =
             new Section(
@@ -185,8 +202,8 @@ public final class AccountSections {
                     Section.ACCOUNT_ID,
                     "`DIGEST=DIGEST` of each OpenID issuer and its user's id",
                     Bound.readByName("such accounts / 4,096"),
-                    Fate.ofAccount(
-                            SHIPPED, Fate.Pack.CARRIED, IGNORED, SKIPPED, Erasure.WITH_MAIL));
+                    Fate.ofAccount(SHIPPED, Fate.Pack.CARRIED, IGNORED, SKIPPED, Erasure.WITH_MAIL),
+                    Secrecy.encrypted("links to OpenID users"));
 
     public static final Section UNCONFIRMED_GROUPS =
             new Section(
@@ -199,7 +216,8 @@ public final class AccountSections {
                             Fate.Pack.STAYS,
                             IGNORED,
                             SKIPPED,
-                            Erasure.WITH_MAIL));
+                            Erasure.WITH_MAIL),
+                    Secrecy.NAMES);
 
     public static final Section FORMER =
             new Section(
@@ -207,8 +225,8 @@ public final class AccountSections {
                     Section.ACCOUNT_ID,
                     "none: the deleted account is of an earlier holder of its domain",
                     Bound.readByName("deleted accounts / 4,096"),
-                    Fate.ofAccount(
-                            SHIPPED, Fate.Pack.DROPPED, RETAINED, SKIPPED, Erasure.WITH_LOG));
+                    Fate.ofAccount(SHIPPED, Fate.Pack.DROPPED, RETAINED, SKIPPED, Erasure.WITH_LOG),
+                    Secrecy.NUMBERS);
 
     public static final Section ALIASES_IN =
             new Section(
@@ -216,7 +234,8 @@ public final class AccountSections {
                     "account id and alias",
                     "none: the index of other domains' aliases in it",
                     new Bound("a 32nd of such aliases in the domain", "those that were removed"),
-                    Fate.ofDomain(SHIPPED, SKIPPED, Erasure.byTopic("with the alias")));
+                    Fate.ofDomain(SHIPPED, SKIPPED, Erasure.byTopic("with the alias")),
+                    Secrecy.NAMES);
 
     public static final Section ENDED =
             new Section(
@@ -224,7 +243,8 @@ public final class AccountSections {
                     "digest of a domain or a group",
                     "when it was last erased, or a group last gained or lost users, in ISO 8601",
                     Bound.readByName("erased domains, and a few for each group / 256"),
-                    Fate.ofInstallation(SHIPPED, SKIPPED, Erasure.leaves("a digest")));
+                    Fate.ofInstallation(SHIPPED, SKIPPED, Erasure.leaves("a digest")),
+                    Secrecy.NUMBERS);
 
     public static final Section MTA_LOGINS =
             new Section(
@@ -232,7 +252,8 @@ public final class AccountSections {
                     "digest of a login name",
                     "digests of the clients, accounts and credentials of its last 32 logins at the MTA",
                     Bound.readByName("names that have sent mail / 4,096"),
-                    Fate.ofInstallation(Fate.Standby.LOCAL, SKIPPED, Erasure.leaves("digests")));
+                    Fate.ofInstallation(Fate.Standby.LOCAL, SKIPPED, Erasure.leaves("digests")),
+                    Secrecy.encrypted("logins at the MTA").by(Section.Key.OWNERS_KEY));
 
     public static final Section DELETED_AT =
             new Section(
@@ -240,7 +261,8 @@ public final class AccountSections {
                     Section.ACCOUNT_ID,
                     "when the primary deleted it, if it had aliases or shares",
                     Bound.readByName("deleted accounts / 4,096"),
-                    Fate.ofAccount(SHIPPED, Fate.Pack.STAYS, IGNORED, SKIPPED, Erasure.WITH_MAIL));
+                    Fate.ofAccount(SHIPPED, Fate.Pack.STAYS, IGNORED, SKIPPED, Erasure.WITH_MAIL),
+                    Secrecy.NUMBERS);
 
     public static final Section DELETED_AS =
             new Section(
@@ -249,7 +271,8 @@ public final class AccountSections {
                     "none: on Cassandra, the index of deleted accounts; `ID` is a digest of a name",
                     new Bound("the deleted accounts that had one name", "those that were removed"),
                     Fate.ofInstallation(
-                            DERIVED, SKIPPED, Erasure.byTopic("with the record of the deletion")));
+                            DERIVED, SKIPPED, Erasure.byTopic("with the record of the deletion")),
+                    Secrecy.NUMBERS);
 
     public static final Section DELETED_IN =
             new Section(
@@ -258,7 +281,8 @@ public final class AccountSections {
                     "none: the same by domain; `ID` is a digest of a domain and one of 32 parts",
                     new Bound("a domain's deleted accounts / 32", "those that were removed"),
                     Fate.ofInstallation(
-                            DERIVED, SKIPPED, Erasure.byTopic("with the record of the deletion")));
+                            DERIVED, SKIPPED, Erasure.byTopic("with the record of the deletion")),
+                    Secrecy.NUMBERS);
 
     public static final List<Section> ALL =
             List.of(

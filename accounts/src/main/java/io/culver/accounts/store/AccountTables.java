@@ -15,6 +15,7 @@ import static io.culver.storage.catalogue.Fate.Standby.SHIPPED;
 import io.culver.storage.catalogue.Bound;
 import io.culver.storage.catalogue.Erasure;
 import io.culver.storage.catalogue.Fate;
+import io.culver.storage.catalogue.Secrecy;
 import io.culver.storage.catalogue.StoredTable;
 import java.util.List;
 
@@ -32,7 +33,8 @@ public final class AccountTables {
                                             IGNORED,
                                             WITH_ACCOUNT,
                                             Erasure.byTopic("at the deletion"))
-                                    .onRename("rewritten")),
+                                    .onRename("rewritten"),
+                            Secrecy.DIRECTORY),
                     new StoredTable(
                             "account_name",
                             List.of("NAME"),
@@ -43,30 +45,36 @@ public final class AccountTables {
                                             IGNORED,
                                             SKIPPED,
                                             Erasure.byTopic("at the deletion"))
-                                    .onRename("rewritten")),
+                                    .onRename("rewritten"),
+                            Secrecy.DIRECTORY),
                     new StoredTable(
                             "deleted_account",
                             List.of("DELETED_ACCOUNT"),
                             new Bound("1", "1"),
                             Fate.ofAccount(
-                                    SHIPPED, STAYS, RETAINED, WITH_ACCOUNT, Erasure.WITH_LOG)),
+                                    SHIPPED, STAYS, RETAINED, WITH_ACCOUNT, Erasure.WITH_LOG),
+                            Secrecy.DIRECTORY),
                     new StoredTable(
                             "credential",
                             List.of("CREDENTIAL"),
                             new Bound(
                                     "the credentials of one account", "those that it has revoked"),
                             Fate.ofAccount(
-                                    SHIPPED, CARRIED, IGNORED, WITH_ACCOUNT, Erasure.WITH_MAIL)),
+                                    SHIPPED, CARRIED, IGNORED, WITH_ACCOUNT, Erasure.WITH_MAIL),
+                            Secrecy.encrypted(
+                                    "app passwords with their devices, and second factors")),
                     new StoredTable(
                             "login_history",
                             List.of("LOGINS"),
                             new Bound("1", "1"),
-                            Fate.ofAccount(SHIPPED, CARRIED, EXPORTED, SKIPPED, Erasure.WITH_MAIL)),
+                            Fate.ofAccount(SHIPPED, CARRIED, EXPORTED, SKIPPED, Erasure.WITH_MAIL),
+                            Secrecy.encrypted("addresses and programs of logins")),
                     new StoredTable(
                             "grant_key",
                             List.of("GRANT_KEY"),
                             new Bound("1", "1"),
-                            Fate.ofInstallation(LOCAL, SKIPPED, Erasure.NAMES_NOBODY)),
+                            Fate.ofInstallation(LOCAL, SKIPPED, Erasure.NAMES_NOBODY),
+                            Secrecy.KEYS),
                     new StoredTable(
                             "session_end",
                             List.of("SESSION_END"),
@@ -78,7 +86,8 @@ public final class AccountTables {
                                     STAYS,
                                     IGNORED,
                                     SKIPPED,
-                                    Erasure.byTopic("after two days at most"))),
+                                    Erasure.byTopic("after two days at most")),
+                            Secrecy.NUMBERS),
                     new StoredTable(
                             "shared_with",
                             List.of("SHARED_WITH"),
@@ -91,13 +100,15 @@ public final class AccountTables {
                                             IGNORED,
                                             WITH_ACCOUNT,
                                             Erasure.leaves("a digest of each name"))
-                                    .onRename("rewritten")),
+                                    .onRename("rewritten"),
+                            Secrecy.NAMES),
                     new StoredTable(
                             "registry",
                             List.of("REGISTRY"),
                             new Bound("a section: see below", "see below"),
                             Fate.ofInstallation(
-                                    SHIPPED, SKIPPED, Erasure.byTopic("as each section says"))));
+                                    SHIPPED, SKIPPED, Erasure.byTopic("as each section says")),
+                            Secrecy.BY_SECTION));
 
     private AccountTables() {}
 }

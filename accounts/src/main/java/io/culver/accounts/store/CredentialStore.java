@@ -12,6 +12,11 @@ public interface CredentialStore {
     /** All credentials of an account, in the order of their ids. */
     List<StoredCredential> list(AccountId account);
 
+    /** Whether the account has a credential of this id. Needs no key. */
+    default boolean has(AccountId account, String id) {
+        return list(account).stream().anyMatch(it -> it.id().equals(id));
+    }
+
     /** Adds a credential. Returns false, and changes nothing, if the account has one of this id. */
     boolean add(AccountId account, StoredCredential credential);
 

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -54,7 +55,19 @@ public record NameList(Registry registry, IntFunction<SectionName> sectionAt, in
         return merged(List.of(this), name);
     }
 
-    /** The same for several lists. */
+    /**
+     * The names that begin with these letters and are longer, in no order: up to {@code limit} of
+     * each section. This also works where names are hidden.
+     */
+    public Stream<String> beginningWith(String letters, int limit) {
+        return IntStream.range(0, sections)
+                .boxed()
+                .flatMap(it -> registry.list(section(it), letters, limit).stream())
+                .map(Registry.Row::name)
+                .filter(it -> it.startsWith(letters));
+    }
+
+    /** As {@link #after}, for several lists. */
     public static Stream<String> merged(List<NameList> lists, String after) {
         Queue<Cursor> cursors = new PriorityQueue<>(Comparator.comparing(Cursor::name, ORDER));
         for (NameList list : lists) {

@@ -2,6 +2,7 @@ package io.culver.accounts.store;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.model.AccountId;
+import io.culver.model.Cause;
 import io.culver.model.Octets;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -21,7 +22,8 @@ public interface Registry {
 
     /**
      * What is read in place of a value whose key is missing, in a section whose writers name the
-     * {@linkplain #ownedBy owners}. So that row can be deleted, and the others can be listed.
+     * {@linkplain #ownedBy owners}. The same holds for scans, and for lists of a section that
+     * accounts share. So that row can be deleted, and the others can be listed.
      */
     Octets LOCKED = Octets.wrap("\0its key is missing".getBytes(StandardCharsets.US_ASCII));
 
@@ -56,8 +58,15 @@ public interface Registry {
 
     Optional<Row> find(String section, String name);
 
+    /** As {@link #find}, but with {@link #LOCKED} for any value whose key is missing. */
+    default Optional<Row> findToDelete(String section, String name) {
+        return Cause.MISSING_KEY.otherwise(
+                () -> find(section, name), Optional.of(new Row(section, name, LOCKED)));
+    }
+
     /**
-     * Up to {@code limit} rows, in the order of their names in UTF-8.
+     * Up to {@code limit} rows, in the order of their names in UTF-8. A section with hidden names
+     * may leave out those that do not begin with {@code after}.
      *
      * @param after the name before the first row; empty to begin with the first
      */

@@ -11,6 +11,7 @@ import static io.culver.storage.catalogue.Fate.Standby.SHIPPED;
 import io.culver.storage.catalogue.Bound;
 import io.culver.storage.catalogue.Erasure;
 import io.culver.storage.catalogue.Fate;
+import io.culver.storage.catalogue.Secrecy;
 import io.culver.storage.catalogue.Section;
 import java.util.List;
 
@@ -22,7 +23,8 @@ public final class CoreSections {
                     "a fact",
                     "whether it is a copy, and sweeps; its heartbeat, last backup and restore; fingerprints; common keys; complete indexes",
                     Bound.readByName("12"),
-                    Fate.ofInstallation(LOCAL, SKIPPED, Erasure.NAMES_NOBODY));
+                    Fate.ofInstallation(LOCAL, SKIPPED, Erasure.NAMES_NOBODY),
+                    Secrecy.KEYS);
 
     public static final Section MOVED =
             new Section(
@@ -30,7 +32,8 @@ public final class CoreSections {
                     Section.ACCOUNT_ID,
                     "none: the account had been moved away when it was deleted",
                     Bound.readByName("N / 4,096 at most"),
-                    Fate.ofAccount(SHIPPED, STAYS, IGNORED, SKIPPED, Erasure.WITH_MAIL));
+                    Fate.ofAccount(SHIPPED, STAYS, IGNORED, SKIPPED, Erasure.WITH_MAIL),
+                    Secrecy.NUMBERS);
 
     /** Nothing of an account is deleted while it has this row, whatever the row says. */
     public static final Section HOLD =
@@ -44,7 +47,8 @@ public final class CoreSections {
                             Fate.Pack.REBUILT,
                             RETAINED,
                             WITH_ACCOUNT,
-                            Erasure.byTopic("when its last hold has ended")));
+                            Erasure.byTopic("when its last hold has ended")),
+                    Secrecy.HOLDS);
 
     /** Has the same effect as {@link #HOLD}, and the primary cannot delete it. */
     public static final Section LINGERING_HOLD =
@@ -58,7 +62,8 @@ public final class CoreSections {
                             STAYS,
                             RETAINED,
                             SKIPPED,
-                            Erasure.byTopic("when its last hold has ended")));
+                            Erasure.byTopic("when its last hold has ended")),
+                    Secrecy.HOLDS);
 
     public static final Section SETTING_TIME =
             new Section(
@@ -66,7 +71,8 @@ public final class CoreSections {
                     "`last`",
                     "on Cassandra: the last timestamp for settings of these accounts, in eight octets",
                     Bound.readByName("1"),
-                    Fate.ofInstallation(LOCAL, SKIPPED, Erasure.NAMES_NOBODY));
+                    Fate.ofInstallation(LOCAL, SKIPPED, Erasure.NAMES_NOBODY),
+                    Secrecy.NUMBERS);
 
     /** Only {@code encryption retire} deletes these rows. */
     public static final Section DATA_KEY =
@@ -80,10 +86,32 @@ public final class CoreSections {
                             STAYS,
                             RETAINED,
                             SKIPPED,
-                            Erasure.byTopic("when its master keys are retired")));
+                            Erasure.byTopic("when its master keys are retired")),
+                    Secrecy.KEYS);
+
+    /** Only the layer that encrypts sees these rows. */
+    public static final Section HIDDEN =
+            new Section(
+                    "hidden DIGEST",
+                    "keyed hashes of a word",
+                    "in an encrypted store: a row of the index of people",
+                    new Bound(
+                            "those of its plain section",
+                            "the same; all after a rotation, when nothing reads them"),
+                    Fate.ofInstallation(LOCAL, SKIPPED, Erasure.byTopic("with the plain row")),
+                    Secrecy.HASHES);
+
+    public static final Section HIDDEN_KEY =
+            new Section(
+                    "hidden-key",
+                    "fingerprints of a master key and of the key",
+                    "the data key of `hidden DIGEST`, encrypted with that master key",
+                    new Bound("1, and 2 during a rotation", "one for each rotation"),
+                    Fate.ofInstallation(LOCAL, SKIPPED, Erasure.NAMES_NOBODY),
+                    Secrecy.KEYS);
 
     public static final List<Section> ALL =
-            List.of(STORE, MOVED, HOLD, LINGERING_HOLD, SETTING_TIME, DATA_KEY);
+            List.of(HIDDEN, HIDDEN_KEY, STORE, MOVED, HOLD, LINGERING_HOLD, SETTING_TIME, DATA_KEY);
 
     private CoreSections() {}
 }

@@ -12,6 +12,8 @@ public interface Encryption {
     /** The owner of the data key for values that belong to no account. */
     AccountId INSTALLATION = new AccountId(new UUID(0, 0));
 
+    AccountRows accountRows();
+
     MasterKeys masterKeys();
 
     PassingKeys passing();

@@ -15,6 +15,7 @@ import static io.culver.storage.catalogue.Fate.Standby.SHIPPED;
 import io.culver.storage.catalogue.Bound;
 import io.culver.storage.catalogue.Erasure;
 import io.culver.storage.catalogue.Fate;
+import io.culver.storage.catalogue.Secrecy;
 import io.culver.storage.catalogue.StoredTable;
 import java.util.List;
 
@@ -34,7 +35,9 @@ public final class MailTables {
                                             EXPORTED,
                                             WITH_ACCOUNT,
                                             Erasure.WITH_LOG)
-                                    .inNewLife("skips numbers")),
+                                    .inNewLife("skips numbers"),
+                            Secrecy.alwaysEncrypted(
+                                    "folders, keywords, annotations, Sieve scripts and signatures")),
                     new StoredTable(
                             "account_object",
                             List.of("OBJECT"),
@@ -42,7 +45,9 @@ public final class MailTables {
                                     "a sixteenth of an account's checkpoints and archives",
                                     "the objects that its checkpoints have replaced"),
                             Fate.ofAccount(DERIVED, CARRIED, RETAINED, SKIPPED, Erasure.WITH_LOG)
-                                    .inNewLife("new checkpoint")),
+                                    .inNewLife("new checkpoint"),
+                            Secrecy.alwaysEncrypted(
+                                    "folders, keywords, annotations, Sieve scripts and signatures")),
                     new StoredTable(
                             "message_meta",
                             List.of("META", "OVERVIEW"),
@@ -53,30 +58,35 @@ public final class MailTables {
                                             EXPORTED,
                                             WITH_ACCOUNT,
                                             Erasure.WITH_MAIL)
-                                    .inNewLife("skips ids")),
+                                    .inNewLife("skips ids"),
+                            Secrecy.alwaysEncrypted("messages with their headers")),
                     new StoredTable(
                             "slim_meta",
                             List.of(),
                             new Bound("256 messages", "256"),
                             Fate.ofAccount(DERIVED, REBUILT, RETAINED, SKIPPED, Erasure.WITH_MAIL)
-                                    .inNewLife("skips ids")),
+                                    .inNewLife("skips ids"),
+                            Secrecy.alwaysEncrypted("messages with their headers")),
                     new StoredTable(
                             "sort_keys",
                             List.of("SORT_KEYS"),
                             new Bound("256 messages", "256"),
                             Fate.ofAccount(DERIVED, REBUILT, RETAINED, SKIPPED, Erasure.WITH_MAIL)
-                                    .inNewLife("skips ids")),
+                                    .inNewLife("skips ids"),
+                            Secrecy.alwaysEncrypted("messages with their headers")),
                     new StoredTable(
                             "blob_chunk",
                             List.of("CHUNK"),
                             new Bound("64 chunks", "64"),
                             Fate.ofAccount(
-                                    SHIPPED, CARRIED, EXPORTED, WITH_ACCOUNT, Erasure.WITH_MAIL)),
+                                    SHIPPED, CARRIED, EXPORTED, WITH_ACCOUNT, Erasure.WITH_MAIL),
+                            Secrecy.alwaysEncrypted("messages with their headers")),
                     new StoredTable(
                             "thread_link",
                             List.of("THREAD_LINK"),
                             Bound.readByName("262,144 slots"),
-                            Fate.ofAccount(DERIVED, REBUILT, RETAINED, SKIPPED, Erasure.WITH_LOG)),
+                            Fate.ofAccount(DERIVED, REBUILT, RETAINED, SKIPPED, Erasure.WITH_LOG),
+                            Secrecy.MESSAGE_IDS),
                     new StoredTable(
                             "index_manifest",
                             List.of("INDEX"),
@@ -86,14 +96,16 @@ public final class MailTables {
                                     REBUILT,
                                     IGNORED,
                                     SKIPPED,
-                                    Erasure.byTopic("at the deletion"))),
+                                    Erasure.byTopic("at the deletion")),
+                            Secrecy.alwaysEncrypted("search indexes and their copies")),
                     new StoredTable(
                             "parcel",
                             List.of("PARCEL"),
                             new Bound(
                                     "the labels of one account",
                                     "its labels whose mail has expired"),
-                            Fate.ofAccount(DERIVED, REBUILT, RETAINED, SKIPPED, Erasure.WITH_LOG)),
+                            Fate.ofAccount(DERIVED, REBUILT, RETAINED, SKIPPED, Erasure.WITH_LOG),
+                            Secrecy.alwaysEncrypted("the keys to mail in a bucket")),
                     new StoredTable(
                             "uidl",
                             List.of("UIDL"),
@@ -101,19 +113,22 @@ public final class MailTables {
                                     "a page for 512 UIDs of one INBOX",
                                     "none until the pages are deleted together"),
                             Fate.ofAccount(SHIPPED, CARRIED, RETAINED, SKIPPED, Erasure.WITH_LOG)
-                                    .inNewLife("extended")),
+                                    .inNewLife("extended"),
+                            Secrecy.MESSAGE_IDS),
                     new StoredTable(
                             "retention",
                             List.of("RETENTION"),
                             new Bound("1", "1"),
                             Fate.ofAccount(
-                                    SHIPPED, CARRIED, RETAINED, WITH_ACCOUNT, Erasure.WITH_LOG)),
+                                    SHIPPED, CARRIED, RETAINED, WITH_ACCOUNT, Erasure.WITH_LOG),
+                            Secrecy.NUMBERS),
                     new StoredTable(
                             "expiry",
                             List.of("EXPIRY"),
                             new Bound("1", "1"),
                             Fate.ofAccount(
-                                    SHIPPED, CARRIED, RETAINED, WITH_ACCOUNT, Erasure.WITH_LOG)),
+                                    SHIPPED, CARRIED, RETAINED, WITH_ACCOUNT, Erasure.WITH_LOG),
+                            Secrecy.NUMBERS),
                     new StoredTable(
                             "log_position",
                             List.of("LOG_POSITION"),
@@ -125,22 +140,26 @@ public final class MailTables {
                                     STAYS,
                                     IGNORED,
                                     SKIPPED,
-                                    Erasure.byTopic("when it is next served"))),
+                                    Erasure.byTopic("when it is next served")),
+                            Secrecy.NUMBERS),
                     new StoredTable(
                             "event_position",
                             List.of("EVENT_POSITION"),
                             new Bound("1", "1, for three hours"),
-                            Fate.ofAccount(SHIPPED, STAYS, RETAINED, SKIPPED, Erasure.WITH_LOG)),
+                            Fate.ofAccount(SHIPPED, STAYS, RETAINED, SKIPPED, Erasure.WITH_LOG),
+                            Secrecy.NUMBERS),
                     new StoredTable(
                             "home",
                             List.of(),
                             new Bound("1", "1"),
-                            Fate.ofInstallation(LOCAL, SKIPPED, Erasure.NAMES_NOBODY)),
+                            Fate.ofInstallation(LOCAL, SKIPPED, Erasure.NAMES_NOBODY),
+                            Secrecy.SETTINGS),
                     new StoredTable(
                             "schema_version",
                             List.of(),
                             new Bound("1", "1"),
-                            Fate.ofInstallation(LOCAL, SKIPPED, Erasure.NAMES_NOBODY)));
+                            Fate.ofInstallation(LOCAL, SKIPPED, Erasure.NAMES_NOBODY),
+                            Secrecy.NUMBERS));
 
     private MailTables() {}
 }

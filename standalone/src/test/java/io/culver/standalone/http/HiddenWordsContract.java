@@ -2,6 +2,7 @@ package io.culver.standalone.http;
 
 import static io.culver.standalone.http.WholeAccountContract.run;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.model.AccountId;
 import io.culver.standalone.erasure.ScannedRows;
@@ -17,6 +18,8 @@ import java.time.Clock;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -27,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 abstract class HiddenWordsContract {
     private static final List<String> WORDS =
             Stream.of(
-                            "folder keyword annotation subject body expunged script undelivered absence signature forward"
+                            "folder keyword annotation subject body expunged script undelivered absence signature forward person device program push phone"
                                     .split(" ", -1))
                     .map(MarkedAccount::word)
                     .toList();
@@ -52,7 +55,14 @@ abstract class HiddenWordsContract {
                                         "culver.mailbox.encrypt-new-store",
                                         true))
                         .places());
-        assertEquals(List.of(), use("plain", Map.of()).missing());
+        Traces plain = use("plain", Map.of());
+
+        assertEquals(List.of(), plain.missing());
+        for (String kind : List.of("row ", "file ", "index ")) {
+            Set<String> places =
+                    plain.places().getOrDefault(MarkedAccount.word("subject"), new TreeSet<>());
+            assertTrue(places.stream().anyMatch(it -> it.startsWith(kind)), kind + places);
+        }
     }
 
     private Traces use(String site, Map<String, Object> encryption) throws Exception {
@@ -65,6 +75,7 @@ abstract class HiddenWordsContract {
             settings.putAll(WholeAccountContract.features(relayPort));
             settings.putAll(encryption);
             Path data = folder.resolve(site);
+            Traces traces = new Traces().words(WORDS).words(MarkedAccount.ADDRESS);
             try (ServedApi api = JmapUser.serve(data, settings, Clock.systemUTC())) {
                 var _ = new MarkedAccount(api, pushes);
                 run(data, "objects move");
@@ -75,8 +86,13 @@ abstract class HiddenWordsContract {
                         () -> rows.core().mail().indexCopies().find(id).copy().isPresent());
                 rows.core().mail().owners().evictAll(); // saves their checkpoints
                 run(data, "account verify --content " + MarkedAccount.NAME);
-                return inStore(new Traces().words(WORDS), site).inBucket(bucket);
+                var _ = inStore(traces, site).inBucket(bucket);
             }
+            // The whole data directory, with the search indexes, which are now all on the disk.
+            try (Stream<Path> files = Files.walk(data)) {
+                assertTrue(files.anyMatch(it -> it.toString().contains("segments_")), "no index");
+            }
+            return traces.inFiles(data);
         }
     }
 }

@@ -38,6 +38,9 @@ final class MarkedAccount {
     static final String NAME = word("login") + "@" + DOMAIN;
     static final String GROUP = word("group") + "@" + DOMAIN;
 
+    /** Of the login that raises an alarm. */
+    static final String ADDRESS = "192.0.2.1";
+
     /** Of another domain. A guest of the account. */
     static final String NEIGHBOUR = "bob@example.org";
 
@@ -172,8 +175,8 @@ final class MarkedAccount {
         String id =
                 who.create(
                         "PushSubscription",
-                        "deviceClientId: 'd', url: '%s/%s', %s"
-                                .formatted(service.origin(), path, service.keys()));
+                        "deviceClientId: '%s', url: '%s/%s', %s"
+                                .formatted(word("phone"), service.origin(), path, service.keys()));
         JsonNode push;
         do {
             push = service.decrypt(service.pushes.take());
@@ -221,7 +224,7 @@ final class MarkedAccount {
                 new LoginRequest(
                         Credential.password(new LoginName(NAME), Secret.of(ServedApi.PASSWORD)),
                         Optional.empty(),
-                        new LoginClient(InetAddress.ofLiteral("192.0.2.1"), "PLAIN", "TLS", ""));
+                        new LoginClient(InetAddress.ofLiteral(ADDRESS), "PLAIN", "TLS", ""));
         for (int i = 0; i < LoginHistoryLimits.ALARMING_GUESSES; i++) {
             assertThrows(MailException.class, () -> history.record(request, wrong));
         }

@@ -31,7 +31,12 @@ public final class Section {
          * For rows that last for days: the data key of the account that their writer names, or else
          * one that is shredded with the active master key.
          */
-        OWNERS_KEY
+        OWNERS_KEY,
+        /**
+         * For an index whose names are a word, further words, and an account's id: a key that also
+         * hides the names, and is shredded with the active master key. ADR 0135
+         */
+        HIDDEN_NAMES
     }
 
     private static final Pattern PART = Pattern.compile("[A-Z]+");
@@ -42,7 +47,7 @@ public final class Section {
     private final String content;
     private final Bound bound;
     private final Fate fate;
-    private final Key encryption;
+    private final Secrecy secrecy;
     private final List<String> parts;
 
     /** The texts before, between and after the parts. */
@@ -51,19 +56,20 @@ public final class Section {
     private final Pattern names;
 
     /**
-     * Refuses a fate that needs to find the rows of an account or a domain, if form and key do not
-     * allow that.
+     * Declares a section whose values an encrypted store encrypts. Refuses a fate that needs to
+     * find the rows of an account or a domain, if form and key do not allow that.
      *
      * @param key what the name of a row is: {@link #ACCOUNT_ID}, or words for the manual
      * @param content in words. A move prints them if it cannot carry the rows
      */
     public Section(String form, String key, String content, Bound bound, Fate fate) {
-        this(form, key, content, bound, fate, Key.NONE);
+        this(form, key, content, bound, fate, Secrecy.encrypted(content));
     }
 
-    private Section(
-            String form, String key, String content, Bound bound, Fate fate, Key encryption) {
-        this.encryption = encryption;
+    /** The same with another key or other words, or with the reason why the rows stay readable. */
+    public Section(
+            String form, String key, String content, Bound bound, Fate fate, Secrecy secrecy) {
+        this.secrecy = secrecy;
         this.form = form;
         this.key = key;
         this.content = content;
@@ -85,20 +91,20 @@ public final class Section {
         }
     }
 
-    /**
-     * The same for values that can have words of mail, folders or scripts. The choice is a stored
-     * format.
-     */
-    public Section encryptedWith(Key other) {
-        return new Section(form, key, content, bound, fate, other);
+    public Secrecy secrecy() {
+        return secrecy;
     }
 
     public Key encryption() {
-        return encryption;
+        return secrecy.key();
     }
 
     /** The account that a stored row belongs to, if its key names one. */
     public Optional<AccountId> accountOf(String section, String name) {
+        if (encryption() == Key.HIDDEN_NAMES) {
+            return Optional.of(
+                    new AccountId(UUID.fromString(name.substring(name.lastIndexOf(' ') + 1))));
+        }
         if (!isFoundByAccount()) {
             return Optional.empty();
         }
@@ -161,7 +167,12 @@ public final class Section {
      * Whether an account's id finds its rows: a section of its own, or one row in a shared section.
      */
     public boolean isFoundByAccount() {
-        return isOfOneAccount() || key.equals(ACCOUNT_ID);
+        return isOfOneAccount() || isShared();
+    }
+
+    /** Whether a section has one row for each of several accounts. */
+    public boolean isShared() {
+        return key.equals(ACCOUNT_ID);
     }
 
     /** Whether each account has a section of its own. */

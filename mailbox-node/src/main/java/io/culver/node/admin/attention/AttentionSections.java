@@ -6,6 +6,7 @@ import static io.culver.storage.catalogue.Fate.Standby.LOCAL;
 import io.culver.storage.catalogue.Bound;
 import io.culver.storage.catalogue.Erasure;
 import io.culver.storage.catalogue.Fate;
+import io.culver.storage.catalogue.Secrecy;
 import io.culver.storage.catalogue.Section;
 import java.util.List;
 
@@ -19,7 +20,8 @@ public final class AttentionSections {
                     new Bound(
                             "201, with about 50 alarms each",
                             "a 50th of the alarms that have expired"),
-                    Fate.ofDomain(LOCAL, SKIPPED, Erasure.WITH_DOMAIN).onRename("old name"));
+                    Fate.ofDomain(LOCAL, SKIPPED, Erasure.WITH_DOMAIN).onRename("old name"),
+                    Secrecy.encrypted("the list of login alarms").by(Section.Key.OWNERS_KEY));
 
     public static final List<Section> ALL = List.of(ALARMS);
 

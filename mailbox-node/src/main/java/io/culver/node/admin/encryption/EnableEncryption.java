@@ -128,7 +128,8 @@ public record EnableEncryption(
                         batch -> progress.accept(sums.updateAndGet(it -> it.plus(batch))));
         DueEncryption.unmark(topic.rows().registry());
         topic.neighbours().due().check();
-        Enabled all = sums.get();
+        Enabled all = sums.get().plus(List.of());
+        topic.convertRows(() -> progress.accept(all));
         return new Enabled(
                 true, all.key, all.accounts, all.added, all.usedFrom, all.failed, List.of());
     }

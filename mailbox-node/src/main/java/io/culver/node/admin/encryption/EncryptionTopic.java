@@ -131,6 +131,11 @@ public final class EncryptionTopic implements Topic {
         return new Walks(core.accounts().store().directory(), rows);
     }
 
+    /** Encrypts plain rows, and gives the index of people the active key. Can be repeated. */
+    void convertRows(Runnable afterBatch) {
+        layer().accountRows().beginConversion().ifPresent(it -> walks().convert(it, afterBatch));
+    }
+
     Instant now() {
         return core.node().clock().instant().truncatedTo(ChronoUnit.MILLIS);
     }

@@ -138,6 +138,9 @@ public record RotateKeys(
                             progress.accept(sums.updateAndGet(it -> it.plus(batch)));
                         });
         Rotated all = sums.get();
+        var walked =
+                new Rotated(false, key, wasActive, all.rotated, all.skipped, all.failed, List.of());
+        topic.convertRows(() -> progress.accept(walked));
         if (all.failed == 0) {
             // A backup that began before the last conversion needs an older key.
             boolean hasConverted = topic.dependentRows().convert(chain);

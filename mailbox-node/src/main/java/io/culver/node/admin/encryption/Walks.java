@@ -3,6 +3,7 @@ package io.culver.node.admin.encryption;
 import io.culver.accounts.store.AccountDirectory;
 import io.culver.accounts.store.DirectoryEntry;
 import io.culver.accounts.store.DirectorySlice;
+import io.culver.mailbox.store.AccountRows;
 import io.culver.mailbox.store.DataKey;
 import io.culver.mailbox.store.encryption.KeyRows;
 import io.culver.mailbox.work.Step;
@@ -43,6 +44,23 @@ record Walks(AccountDirectory directory, KeyRows rows) {
             directory.forEachDeletion(first, last, it -> entries.add(it.entry()));
             batches.accept(map(entries, step));
         }
+    }
+
+    /** Converts the rows of all accounts, and of the registry. */
+    void convert(AccountRows.Conversion conversion, Runnable afterBatch) {
+        accounts(
+                it -> {
+                    conversion.ofAccount(it.account());
+                    return true;
+                },
+                _ -> afterBatch.run());
+        for (int index = 0; index < DirectorySlice.COUNT; index += SLICES_IN_BATCH) {
+            var last = new DirectorySlice(index + SLICES_IN_BATCH - 1);
+            List<Runnable> steps = conversion.ofRegistry(new DirectorySlice(index), last);
+            Step.pause(0, () -> Parallel.forEach(AT_ONCE, steps, Runnable::run));
+            afterBatch.run();
+        }
+        conversion.end();
     }
 
     /** The deleted accounts whose data are not removed yet. */

@@ -5,6 +5,7 @@ import static io.culver.storage.catalogue.Fate.Rescue.SKIPPED;
 import io.culver.storage.catalogue.Bound;
 import io.culver.storage.catalogue.Erasure;
 import io.culver.storage.catalogue.Fate;
+import io.culver.storage.catalogue.Secrecy;
 import io.culver.storage.catalogue.Section;
 import java.util.List;
 
@@ -16,7 +17,8 @@ public final class FigureSections {
                     "`day`",
                     "the figures of 48 hours, and the last report of each node",
                     Bound.readByName("1"),
-                    Fate.ofInstallation(Fate.Standby.LOCAL, SKIPPED, Erasure.NAMES_NOBODY));
+                    Fate.ofInstallation(Fate.Standby.LOCAL, SKIPPED, Erasure.NAMES_NOBODY),
+                    Secrecy.NUMBERS);
 
     static final Section SLICES =
             new Section(
@@ -24,7 +26,8 @@ public final class FigureSections {
                     "slice",
                     "the number of accounts, and the size of their mail",
                     new Bound("1,024", "none"),
-                    Fate.ofInstallation(Fate.Standby.LOCAL, SKIPPED, Erasure.NAMES_NOBODY));
+                    Fate.ofInstallation(Fate.Standby.LOCAL, SKIPPED, Erasure.NAMES_NOBODY),
+                    Secrecy.NUMBERS);
 
     public static final List<Section> ALL = List.of(DAY, SLICES);
 

@@ -7,6 +7,7 @@ import io.culver.accounts.store.Registry;
 import io.culver.mailbox.MailboxService;
 import io.culver.mailbox.round.Round;
 import io.culver.model.AccountId;
+import io.culver.model.Cause;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.node.frame.api.Commands;
@@ -57,7 +58,11 @@ public final class KeyTopic implements Topic {
     public static KeyTopic of(MailboxService core, Optional<KeyFile> ofBuckets) {
         SealingKeys keys = core.secrets().keys();
         var credentials = new SealedCredentials(core.mail().store().accounts().credentials(), keys);
-        var own = new KeyFile(KeyFile.CREDENTIALS, keys, credentials::lacksKey);
+        var own =
+                new KeyFile(
+                        KeyFile.CREDENTIALS,
+                        keys,
+                        it -> Cause.MISSING_KEY.otherwise(() -> credentials.lacksKey(it), false));
         return new KeyTopic(
                 core.accounts().store(),
                 Stream.concat(Stream.of(own), ofBuckets.stream()).toList());

@@ -6,6 +6,7 @@ import io.culver.mailbox.limits.MailboxLimits;
 import io.culver.mailbox.owner.AccountOwners;
 import io.culver.mailbox.work.Step;
 import io.culver.model.AccountId;
+import io.culver.model.Cause;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Quota;
@@ -135,13 +136,15 @@ final class AccountFilter implements AccountWalk.Filter {
         return all;
     }
 
-    /** A damaged account, or one that was just deleted, must not prevent the others. */
+    /**
+     * An account that is damaged, lacks its key, or was just deleted must not prevent the others.
+     */
     private static <T> Map<AccountId, T> tryReading(
             AccountId account, Function<AccountId, T> read) {
         try {
             return Map.of(account, read.apply(account));
         } catch (MailException e) {
-            if (e.error() == MailError.UNAVAILABLE) {
+            if (e.error() == MailError.UNAVAILABLE && !e.has(Cause.MISSING_KEY)) {
                 throw e;
             }
             return Map.of();

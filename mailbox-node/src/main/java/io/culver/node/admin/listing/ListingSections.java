@@ -10,6 +10,7 @@ import static io.culver.storage.catalogue.Fate.Standby.SHIPPED;
 import io.culver.storage.catalogue.Bound;
 import io.culver.storage.catalogue.Erasure;
 import io.culver.storage.catalogue.Fate;
+import io.culver.storage.catalogue.Secrecy;
 import io.culver.storage.catalogue.Section;
 import java.util.List;
 
@@ -21,7 +22,8 @@ public final class ListingSections {
                     Section.ACCOUNT_ID,
                     "the person's name",
                     Bound.readByName("N / 4,096"),
-                    Fate.ofAccount(SHIPPED, CARRIED, IGNORED, AS_SETTING, Erasure.WITH_MAIL));
+                    Fate.ofAccount(SHIPPED, CARRIED, IGNORED, AS_SETTING, Erasure.WITH_MAIL),
+                    Secrecy.encrypted("the person's name"));
 
     static final Section PEOPLE =
             new Section(
@@ -37,7 +39,8 @@ public final class ListingSections {
                                     IGNORED,
                                     SKIPPED,
                                     Erasure.byTopic("at the deletion"))
-                            .onRename("rewritten"));
+                            .onRename("rewritten"),
+                    Secrecy.encrypted("the index of people").by(Section.Key.HIDDEN_NAMES));
 
     static final Section PEOPLE_OF =
             new Section(
@@ -53,7 +56,8 @@ public final class ListingSections {
                                     IGNORED,
                                     SKIPPED,
                                     Erasure.byTopic("at the deletion"))
-                            .onRename("rewritten"));
+                            .onRename("rewritten"),
+                    Secrecy.encrypted("the index of people").by(Section.Key.HIDDEN_NAMES));
 
     public static final List<Section> ALL = List.of(PERSON, PEOPLE, PEOPLE_OF);
 

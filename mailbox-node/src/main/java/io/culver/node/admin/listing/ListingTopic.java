@@ -8,7 +8,9 @@ import io.culver.accounts.store.DirectoryEntry;
 import io.culver.accounts.store.Registry;
 import io.culver.mailbox.MailboxService;
 import io.culver.mailbox.owner.AccountOwners;
+import io.culver.mailbox.round.Pass;
 import io.culver.mailbox.round.Round;
+import io.culver.mailbox.store.Encryption;
 import io.culver.node.frame.access.Access;
 import io.culver.node.frame.access.AccessTopic;
 import io.culver.node.frame.access.Administrators;
@@ -17,9 +19,12 @@ import io.culver.node.frame.api.ListIndex;
 import io.culver.node.frame.api.Topic;
 import io.culver.node.frame.walk.NodeJobs;
 import io.culver.storage.StoreLayout;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** Lists of accounts. */
 public record ListingTopic(
@@ -43,6 +48,8 @@ public record ListingTopic(
                             SetPerson.class),
                     Map.of());
 
+    private static final Duration MENDING = Duration.ofMinutes(1);
+
     public static ListingTopic of(MailboxService core, AccessTopic access, NodeJobs jobs) {
         Registry registry = core.accounts().store().registry();
         var people = new People(registry, core.accounts().domains());
@@ -57,7 +64,23 @@ public record ListingTopic(
                 new NearlyFull(core.mail().owners(), jobs),
                 people,
                 new AccountIds(core.accounts().names(), registry, access.access(), core.threads()),
-                indexing(core));
+                Stream.concat(indexing(core).stream(), mending(core, people).stream()).toList());
+    }
+
+    /** The key of the index of people does not outlive its master key. ADR 0135 */
+    private static Optional<Round> mending(MailboxService core, People people) {
+        return core.mail()
+                .store()
+                .encryption()
+                .filter(it -> !it.masterKeys().isEmpty())
+                .map(it ->
+                        Round.every(MENDING, "people", pass -> mend(it, people, pass)).lengthy());
+    }
+
+    private static void mend(Encryption layer, People people, Pass pass) {
+        if (pass.leads()) {
+            layer.accountRows().mendHiddenNames(() -> people.listAll(pass::giveWay));
+        }
     }
 
     /** Only Cassandra has an index of deleted accounts. */

@@ -3,15 +3,18 @@ package io.culver.node.admin.listing;
 import io.culver.accounts.hosting.DirectoryWatcher;
 import io.culver.accounts.hosting.HostedDomains;
 import io.culver.accounts.store.DirectoryEntry;
+import io.culver.accounts.store.DirectorySlice;
 import io.culver.accounts.store.NameList;
 import io.culver.accounts.store.Registry;
 import io.culver.model.AccountId;
+import io.culver.model.Cause;
 import io.culver.model.DomainName;
 import io.culver.model.LoginName;
 import io.culver.model.MailException;
 import io.culver.model.Normalization;
 import io.culver.node.frame.api.Table;
 import java.text.Normalizer;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -19,6 +22,8 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -40,19 +45,39 @@ public record People(Registry registry, HostedDomains domains) implements Direct
 
     private static final int SECTIONS = 8;
 
+    /** A section's share of the candidates, with room for chance. */
+    private static final int SCANNED_IN_SECTION = ListingLimits.SCANNED / SECTIONS * 3 / 2;
+
     public record Person(String name) {}
 
+    /** As {@link #nameIn}. */
     public Optional<String> nameOf(AccountId account) {
         return nameIn(registry, account);
     }
 
-    /** For those who only read. */
+    /** Absent also while the account's data key is missing, so that lists and deletions go on. */
     public static Optional<String> nameIn(Registry registry, AccountId account) {
+        return Cause.MISSING_KEY.otherwise(() -> storedName(registry, account), Optional.empty());
+    }
+
+    private static Optional<String> storedName(Registry registry, AccountId account) {
         return table(registry, account).findIfSound(account.toString()).map(Person::name);
     }
 
+    /** Adds what the index lacks. Reads all accounts, and calls its argument between them. */
+    void listAll(Runnable between) {
+        for (DirectorySlice slice : DirectorySlice.ALL) {
+            List<DirectoryEntry> entries = new ArrayList<>();
+            domains.directory().forEach(slice, slice, entries::add);
+            for (DirectoryEntry entry : entries) {
+                between.run();
+                index(entry, words(nameOf(entry.account())), NameList::add);
+            }
+        }
+    }
+
     void setName(DirectoryEntry entry, Optional<String> name) {
-        Optional<String> before = nameOf(entry.account());
+        Optional<String> before = storedName(registry, entry.account());
         index(entry, words(name), NameList::add);
         table(entry.account()).deleteIfDamaged(entry.account().toString());
         table(entry.account()).putOrDelete(entry.account().toString(), name.map(Person::new));
@@ -73,7 +98,13 @@ public record People(Registry registry, HostedDomains domains) implements Direct
         if (before.map(DirectoryEntry::login).equals(after.map(DirectoryEntry::login))) {
             return _ -> {};
         }
-        List<String> words = words(nameOf(before.or(() -> after).orElseThrow().account()));
+        // Without its key, an account can lose its login name, but the index could not follow it to
+        // another one.
+        List<String> words =
+                words(
+                        after.isPresent()
+                                ? storedName(registry, after.get().account())
+                                : nameOf(before.orElseThrow().account()));
         after.ifPresent(it -> index(it, words, NameList::add));
         return isMade -> {
             try {
@@ -106,15 +137,13 @@ public record People(Registry registry, HostedDomains domains) implements Direct
         if (wanted.isEmpty() || text.contains("@")) {
             return List.of();
         }
+        List<List<String>> found =
+                wanted.stream().map(word -> keysBeginningWith(word, within)).toList();
         // The rarest word has the fewest candidates.
-        List<String> keys =
-                wanted.stream()
-                        .map(word -> keysBeginningWith(word, within))
-                        .min(Comparator.comparingInt(List::size))
-                        .orElseThrow();
+        List<String> keys = found.stream().min(Comparator.comparingInt(List::size)).orElseThrow();
         return keys.stream()
                 .map(it -> it.split(" ", -1))
-                .filter(it -> matches(new AccountId(UUID.fromString(it[2])), wanted))
+                .filter(it -> matches(new AccountId(UUID.fromString(it[2])), wanted, found))
                 .flatMap(it ->
                         domains
                                 .directory()
@@ -134,14 +163,25 @@ public record People(Registry registry, HostedDomains domains) implements Direct
                                 .limit(ListingLimits.GUESSED_DOMAINS)
                                 .map(this::of)
                                 .toList();
-        return NameList.merged(indexes, word)
-                .takeWhile(key -> key.startsWith(word))
+        return indexes.stream()
+                .flatMap(it -> it.beginningWith(word, SCANNED_IN_SECTION))
+                .sorted(NameList.ORDER)
                 .limit(ListingLimits.SCANNED)
                 .toList();
     }
 
-    private boolean matches(AccountId account, List<String> wanted) {
-        List<String> own = words(nameOf(account));
+    /** While an account's data key is missing, the index decides. */
+    private boolean matches(AccountId account, List<String> wanted, List<List<String>> found) {
+        Predicate<String> isOwn = it -> it.endsWith(" " + account);
+        Supplier<Optional<Boolean>> byName =
+                () -> Optional.of(matches(storedName(registry, account), wanted));
+        return Cause.MISSING_KEY
+                .otherwise(byName, Optional.empty())
+                .orElseGet(() -> found.stream().allMatch(keys -> keys.stream().anyMatch(isOwn)));
+    }
+
+    private static boolean matches(Optional<String> name, List<String> wanted) {
+        List<String> own = words(name);
         return wanted.stream().allMatch(word -> own.stream().anyMatch(it -> it.startsWith(word)));
     }
 

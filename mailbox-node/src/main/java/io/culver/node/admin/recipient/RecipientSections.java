@@ -6,6 +6,7 @@ import static io.culver.storage.catalogue.Fate.Standby.LOCAL;
 import io.culver.storage.catalogue.Bound;
 import io.culver.storage.catalogue.Erasure;
 import io.culver.storage.catalogue.Fate;
+import io.culver.storage.catalogue.Secrecy;
 import io.culver.storage.catalogue.Section;
 import java.util.List;
 
@@ -17,7 +18,8 @@ public final class RecipientSections {
                     "`restore`",
                     "since when mail for unknown addresses waits",
                     Bound.readByName("1"),
-                    Fate.ofInstallation(LOCAL, SKIPPED, Erasure.NAMES_NOBODY));
+                    Fate.ofInstallation(LOCAL, SKIPPED, Erasure.NAMES_NOBODY),
+                    Secrecy.NUMBERS);
 
     static final Section ADDRESSES =
             new Section(
@@ -25,8 +27,8 @@ public final class RecipientSections {
                     "`all`",
                     "unknown addresses whose mail waits",
                     Bound.readByName("1"),
-                    Fate.ofInstallation(
-                            LOCAL, SKIPPED, Erasure.byTopic("when mail stops waiting")));
+                    Fate.ofInstallation(LOCAL, SKIPPED, Erasure.byTopic("when mail stops waiting")),
+                    Secrecy.encrypted("unknown addresses whose mail waits"));
 
     public static final List<Section> ALL = List.of(PERIOD, ADDRESSES);
 

@@ -6,6 +6,7 @@ import static io.culver.storage.catalogue.Fate.Rescue.AS_SETTING;
 import io.culver.storage.catalogue.Bound;
 import io.culver.storage.catalogue.Erasure;
 import io.culver.storage.catalogue.Fate;
+import io.culver.storage.catalogue.Secrecy;
 import io.culver.storage.catalogue.Section;
 import java.util.List;
 
@@ -23,7 +24,8 @@ public final class SenderSections {
                             Fate.Pack.DROPPED,
                             IGNORED,
                             AS_SETTING,
-                            Erasure.WITH_MAIL));
+                            Erasure.WITH_MAIL),
+                    Secrecy.NAMES);
 
     public static final List<Section> ALL = List.of(DELEGATES);
 

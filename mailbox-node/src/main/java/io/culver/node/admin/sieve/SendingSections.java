@@ -8,6 +8,7 @@ import static io.culver.storage.catalogue.Fate.Standby.LOCAL;
 import io.culver.storage.catalogue.Bound;
 import io.culver.storage.catalogue.Erasure;
 import io.culver.storage.catalogue.Fate;
+import io.culver.storage.catalogue.Secrecy;
 import io.culver.storage.catalogue.Section;
 import java.util.List;
 
@@ -19,7 +20,8 @@ public final class SendingSections {
                     Section.ACCOUNT_ID,
                     "the count of recipients in the last hour, and digests of its filters' addresses",
                     Bound.readByName("N / 4,096"),
-                    Fate.ofAccount(LOCAL, CARRIED, IGNORED, SKIPPED, Erasure.WITH_MAIL));
+                    Fate.ofAccount(LOCAL, CARRIED, IGNORED, SKIPPED, Erasure.WITH_MAIL),
+                    Secrecy.encrypted("counts of sent mail"));
 
     public static final List<Section> ALL = List.of(SENT);
 

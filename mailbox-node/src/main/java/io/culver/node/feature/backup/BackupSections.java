@@ -8,6 +8,7 @@ import static io.culver.storage.catalogue.Fate.Standby.LOCAL;
 import io.culver.storage.catalogue.Bound;
 import io.culver.storage.catalogue.Erasure;
 import io.culver.storage.catalogue.Fate;
+import io.culver.storage.catalogue.Secrecy;
 import io.culver.storage.catalogue.Section;
 import java.util.List;
 
@@ -20,7 +21,8 @@ public final class BackupSections {
                     "where its log ended in the backup",
                     Bound.readByName("N / 4,096; the next restore uses them again"),
                     Fate.ofAccount(LOCAL, STAYS, RETAINED, SKIPPED, Erasure.WITH_LOG)
-                            .inNewLife("written"));
+                            .inNewLife("written"),
+                    Secrecy.NUMBERS);
 
     public static final List<Section> ALL = List.of(RESTORED);
 

@@ -9,6 +9,7 @@ import io.culver.node.feature.transfer.move.MoveSections;
 import io.culver.storage.catalogue.Bound;
 import io.culver.storage.catalogue.Erasure;
 import io.culver.storage.catalogue.Fate;
+import io.culver.storage.catalogue.Secrecy;
 import io.culver.storage.catalogue.Section;
 import java.util.List;
 
@@ -23,7 +24,8 @@ public final class TransferSections {
                             "those stored without a hash",
                             "the same; only `account open --all` reads them"),
                     Fate.ofAccount(LOCAL, DROPPED, IGNORED, SKIPPED, Erasure.WITH_MAIL)
-                            .onRename("old name"));
+                            .onRename("old name"),
+                    Secrecy.encrypted("sources of imports"));
 
     static final Section SOURCES =
             new Section(
@@ -34,7 +36,8 @@ public final class TransferSections {
                             "a 1,024th of the accounts that follow a server",
                             "below 1,000 up to 100,000 openings a day"),
                     Fate.ofAccount(LOCAL, DROPPED, IGNORED, SKIPPED, Erasure.WITH_MAIL)
-                            .onRename("old name"));
+                            .onRename("old name"),
+                    Secrecy.encrypted("sources of imports"));
 
     public static final List<Section> ALL =
             List.of(EARLIER_SOURCES, SOURCES, MoveSections.ARRIVING, MoveSections.REPLACED);

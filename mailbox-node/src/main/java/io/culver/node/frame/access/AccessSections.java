@@ -11,6 +11,7 @@ import static io.culver.storage.catalogue.Fate.Standby.SHIPPED;
 import io.culver.storage.catalogue.Bound;
 import io.culver.storage.catalogue.Erasure;
 import io.culver.storage.catalogue.Fate;
+import io.culver.storage.catalogue.Secrecy;
 import io.culver.storage.catalogue.Section;
 import java.util.List;
 
@@ -25,7 +26,8 @@ public final class AccessSections {
                     Fate.ofInstallation(
                             SHIPPED,
                             AS_SETTING,
-                            Erasure.byTopic("when removed; support with its account")));
+                            Erasure.byTopic("when removed; support with its account")),
+                    Secrecy.ACCESS);
 
     static final Section LINKED_ACCOUNTS =
             new Section(
@@ -38,7 +40,8 @@ public final class AccessSections {
                             DROPPED,
                             IGNORED,
                             SKIPPED,
-                            Erasure.byTopic("with the mail, after the role")));
+                            Erasure.byTopic("with the mail, after the role")),
+                    Secrecy.ACCESS);
 
     static final Section ADMINISTRATORS_OF =
             new Section(
@@ -46,7 +49,8 @@ public final class AccessSections {
                     "name and id",
                     "none: the index of a domain's administrators",
                     new Bound("those of the domain", "those that it has lost"),
-                    Fate.ofDomain(SHIPPED, SKIPPED, Erasure.byTopic("with the administrator")));
+                    Fate.ofDomain(SHIPPED, SKIPPED, Erasure.byTopic("with the administrator")),
+                    Secrecy.ACCESS);
 
     public static final Section CONSOLE =
             new Section(
@@ -54,7 +58,8 @@ public final class AccessSections {
                     "id of a login",
                     "logins to the console",
                     new Bound("10", "the ended logins of one person"),
-                    Fate.ofAccount(LOCAL, DROPPED, IGNORED, SKIPPED, Erasure.WITH_MAIL));
+                    Fate.ofAccount(LOCAL, DROPPED, IGNORED, SKIPPED, Erasure.WITH_MAIL),
+                    Secrecy.ACCESS);
 
     public static final Section LOGIN_LINKS =
             new Section(
@@ -62,7 +67,8 @@ public final class AccessSections {
                     Section.ACCOUNT_ID,
                     "an unused login link",
                     Bound.readByName("N / 4,096"),
-                    Fate.ofAccount(LOCAL, DROPPED, IGNORED, SKIPPED, Erasure.WITH_MAIL));
+                    Fate.ofAccount(LOCAL, DROPPED, IGNORED, SKIPPED, Erasure.WITH_MAIL),
+                    Secrecy.ACCESS);
 
     /** No journal: the name dates from a rule for standbys of 0.4, and is stored. */
     public static final Section DEMANDS =
@@ -71,7 +77,8 @@ public final class AccessSections {
                     Section.ACCOUNT_ID,
                     "since when a new password or authentication is demanded; hashes of former passwords",
                     Bound.readByName("N / 4,096"),
-                    Fate.ofAccount(SHIPPED, CARRIED, IGNORED, AS_SETTING, Erasure.WITH_MAIL));
+                    Fate.ofAccount(SHIPPED, CARRIED, IGNORED, AS_SETTING, Erasure.WITH_MAIL),
+                    Secrecy.encrypted("former passwords"));
 
     public static final List<Section> ALL =
             List.of(

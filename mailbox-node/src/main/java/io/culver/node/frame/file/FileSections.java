@@ -8,6 +8,7 @@ import static io.culver.storage.catalogue.Fate.Standby.LOCAL;
 import io.culver.storage.catalogue.Bound;
 import io.culver.storage.catalogue.Erasure;
 import io.culver.storage.catalogue.Fate;
+import io.culver.storage.catalogue.Secrecy;
 import io.culver.storage.catalogue.Section;
 import java.util.List;
 
@@ -20,19 +21,20 @@ public final class FileSections {
                     "as in `file/HASH`",
                     new Bound("those stored without a hash", "the same; no upload reads them"),
                     Fate.ofInstallation(LOCAL, SKIPPED, Erasure.byTopic("after two days"))
-                            .onRename("old name"));
+                            .onRename("old name"),
+                    Secrecy.encrypted("tasks and their files").by(Section.Key.OWNERS_KEY));
 
     static final Section FILES =
             new Section(
-                            "file/HASH",
-                            "SHA-256 of the file's key",
-                            "name, size, owner, end; the octets are encrypted chunks in the blob store",
-                            new Bound(
-                                    "a 1,024th of the files of two days",
-                                    "below 1,000 up to 100,000 files a day"),
-                            Fate.ofInstallation(LOCAL, SKIPPED, Erasure.byTopic("after two days"))
-                                    .onRename("old name"))
-                    .encryptedWith(Section.Key.OWNERS_KEY);
+                    "file/HASH",
+                    "SHA-256 of the file's key",
+                    "name, size, owner, end; the octets are encrypted chunks in the blob store",
+                    new Bound(
+                            "a 1,024th of the files of two days",
+                            "below 1,000 up to 100,000 files a day"),
+                    Fate.ofInstallation(LOCAL, SKIPPED, Erasure.byTopic("after two days"))
+                            .onRename("old name"),
+                    Secrecy.alwaysEncrypted("tasks and their files").by(Section.Key.OWNERS_KEY));
 
     static final Section OWNED =
             new Section(
@@ -40,7 +42,8 @@ public final class FileSections {
                     "`list`",
                     "the names of the caller's rows of files",
                     Bound.readByName("1, with up to 100 names"),
-                    Fate.ofInstallation(LOCAL, SKIPPED, Erasure.byTopic("with the last file")));
+                    Fate.ofInstallation(LOCAL, SKIPPED, Erasure.byTopic("with the last file")),
+                    Secrecy.NUMBERS);
 
     static final Section UPLOADS =
             new Section(
@@ -48,7 +51,8 @@ public final class FileSections {
                     Section.ACCOUNT_ID,
                     "uploads by JMAP that are in no mailbox",
                     Bound.readByName("N / 4,096"),
-                    Fate.ofAccount(LOCAL, DROPPED, IGNORED, SKIPPED, Erasure.WITH_MAIL));
+                    Fate.ofAccount(LOCAL, DROPPED, IGNORED, SKIPPED, Erasure.WITH_MAIL),
+                    Secrecy.NUMBERS);
 
     public static final List<Section> ALL = List.of(EARLIER_FILES, FILES, OWNED, UPLOADS);
 

@@ -83,7 +83,7 @@ public record DeclaredRows(Registry registry, Catalogue catalogue) {
     /** Deletes the rows that go in this step of an account's erasure. Can be repeated. */
     public void erase(AccountId account, Erasure step) {
         for (Section section : sections(it -> it.erasure().equals(step))) {
-            of(account, section).forEach(this::delete);
+            erase(account, section);
         }
     }
 
@@ -92,7 +92,16 @@ public record DeclaredRows(Registry registry, Catalogue catalogue) {
         for (Section section :
                 sections(it ->
                         it.erasure().equals(Erasure.WITH_MAIL) && it.hold() == Fate.Hold.IGNORED)) {
-            of(account, section).forEach(this::delete);
+            erase(account, section);
+        }
+    }
+
+    private void erase(AccountId account, Section section) {
+        SectionName name = section.of(account);
+        if (section.isOfOneAccount()) {
+            all(name).forEach(this::delete);
+        } else {
+            registry.findToDelete(name.text(), account.toString()).ifPresent(this::delete);
         }
     }
 

@@ -2,6 +2,7 @@ package io.culver.mailbox.store.encryption;
 
 import com.github.benmanes.caffeine.cache.Caffeine;
 import io.culver.accounts.store.Registry;
+import io.culver.mailbox.store.AccountRows;
 import io.culver.mailbox.store.DataKey;
 import io.culver.mailbox.store.Encryption;
 import io.culver.mailbox.store.KeyChain;
@@ -37,6 +38,7 @@ final class DataKeys implements Encryption {
     /** What was read of an account. */
     private record Known(Optional<SealingKey> key, Instant usedFrom, Instant until) {}
 
+    private volatile Optional<AccountRows> accountRows = Optional.empty();
     private final EncryptionConfig config;
     private final KeyRows rows;
     private final StoredLogs logs;
@@ -56,6 +58,16 @@ final class DataKeys implements Encryption {
         this.logs = logs;
         this.mark = mark;
         missing = new MissingKeys(config.clock());
+    }
+
+    /** These rows need this object, so they come after it, and before the store is used. */
+    void attach(AccountRows above) {
+        accountRows = Optional.of(above);
+    }
+
+    @Override
+    public AccountRows accountRows() {
+        return accountRows.orElseThrow();
     }
 
     @Override

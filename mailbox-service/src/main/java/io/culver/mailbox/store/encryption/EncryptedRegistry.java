@@ -1,108 +1,106 @@
 package io.culver.mailbox.store.encryption;
 
-import com.datastax.oss.driver.api.core.cql.Row;
 import io.culver.accounts.store.DirectorySlice;
 import io.culver.accounts.store.Registry;
-import io.culver.mailbox.store.Encryption;
+import io.culver.mailbox.store.CoreSections;
 import io.culver.model.AccountId;
+import io.culver.model.Cause;
 import io.culver.model.Octets;
-import io.culver.storage.StoreMarks;
 import io.culver.storage.catalogue.Section;
+import io.culver.storage.codec.SealingKey;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * A registry that encrypts the values of those sections which declare a key.
+ * A registry that encrypts its rows, except in the sections that declare why not.
  *
  * @param owner as in {@link #ownedBy}
  */
 record EncryptedRegistry(
-        Registry stored,
-        EncryptionConfig config,
-        StoreCipher cipher,
-        PassingRows passing,
-        StoreMarks marks,
-        Optional<AccountId> owner)
+        Registry stored, RowCipher cipher, HiddenNames hidden, Optional<AccountId> owner)
         implements Registry {
     @Override
     public Registry ownedBy(AccountId account) {
-        return new EncryptedRegistry(stored, config, cipher, passing, marks, Optional.of(account));
+        return new EncryptedRegistry(stored, cipher, hidden, Optional.of(account));
     }
 
-    private Optional<Section> encrypted(Row row) {
-        return config.sections().stream().filter(it -> it.has(row.section())).findFirst();
-    }
-
-    private static Place place(Section section, Row row) {
-        return Place.ofRow(
-                section.accountOf(row.section(), row.name()).orElse(Encryption.INSTALLATION), row);
-    }
-
-    private Row encrypt(Row row) {
-        Optional<Section> section =
-                cipher.hasKeys() && row.value().size() > 0 ? encrypted(row) : Optional.empty();
-        if (section.isEmpty()) {
-            return row;
-        }
-        return row.with(
-                section.get().encryption() == Section.Key.OWNERS_KEY
-                        ? passing.encrypt(row, owner, marks.release())
-                        : cipher.encrypt(place(section.get(), row), row.value()));
-    }
-
-    private Row decrypt(Row row) {
-        Optional<Section> section =
-                StoreCipher.mayBeEncrypted(row.value().shared()) || OwnedValue.mayBe(row.value())
-                        ? encrypted(row)
-                        : Optional.empty();
-        if (section.isEmpty()) {
-            return row;
-        }
-        return row.with(
-                section.get().encryption() == Section.Key.OWNERS_KEY
-                        ? passing.decrypt(row)
-                        : cipher.decrypt(place(section.get(), row), row.value()));
-    }
-
-    /** Reads the row again, as its ciphertext differs each time. Absent if it has changed. */
+    /** Reads the row again, as it can be stored in several forms. Absent if it has changed. */
     private Optional<Row> asStored(Row expected) {
-        if (!cipher.hasKeys() || encrypted(expected).isEmpty()) {
-            return Optional.of(expected);
-        }
+        boolean isLocked = expected.value().equals(LOCKED);
         return stored.find(expected.section(), expected.name())
-                .filter(it -> decrypt(it).equals(expected));
+                .filter(it -> expected.equals(isLocked ? decryptOrLock(it) : cipher.decrypt(it)));
+    }
+
+    private Row decryptOrLock(Row row) {
+        return Cause.MISSING_KEY.otherwise(() -> cipher.decrypt(row), row.with(LOCKED));
     }
 
     @Override
     public Optional<Row> find(String section, String name) {
-        return stored.find(section, name).map(this::decrypt);
+        return cipher.hidesNames(section)
+                ? hidden.find(section, name)
+                : stored.find(section, name).map(cipher::decrypt);
     }
 
     @Override
     public List<Row> list(String section, String after, int limit) {
-        return stored.list(section, after, limit).stream().map(this::decrypt).toList();
+        if (cipher.hidesNames(section)) {
+            return hidden.beginningWith(section, after, limit);
+        }
+        boolean isShared = cipher.declaration(section).filter(Section::isShared).isPresent();
+        return stored.list(section, after, limit).stream()
+                .map(isShared ? this::decryptOrLock : cipher::decrypt)
+                .toList();
     }
 
     @Override
     public boolean add(Row row) {
-        return stored.add(encrypt(row));
+        if (cipher.hidesNames(row.section())) {
+            return hidden.add(row);
+        }
+        cipher.beforeAdding(row);
+        return stored.add(cipher.encrypt(row, owner));
     }
 
     @Override
     public boolean replace(Row expected, Octets next) {
-        Optional<Row> found = asStored(expected);
-        return found.isPresent()
-                && stored.replace(found.get(), encrypt(expected.with(next)).value());
+        if (cipher.hidesNames(expected.section())) {
+            return hidden.delete(expected) && hidden.add(expected.with(next));
+        }
+        if (cipher.declaration(expected.section()).isEmpty()) {
+            return stored.replace(expected, next);
+        }
+        Octets value = cipher.encrypt(expected.with(next), owner).value();
+        if (cipher.predict(expected, owner).filter(it -> stored.replace(it, value)).isPresent()) {
+            return true;
+        }
+        return asStored(expected).filter(it -> stored.replace(it, value)).isPresent();
     }
 
     @Override
     public boolean delete(Row expected) {
-        return asStored(expected).filter(stored::delete).isPresent();
+        if (cipher.hidesNames(expected.section())) {
+            return hidden.delete(expected);
+        }
+        return cipher.declaration(expected.section()).isEmpty()
+                ? stored.delete(expected)
+                : asStored(expected).filter(stored::delete).isPresent();
     }
 
     @Override
     public void forEach(DirectorySlice first, DirectorySlice last, Consumer<Row> visitor) {
-        stored.forEach(first, last, it -> visitor.accept(decrypt(it)));
+        List<SealingKey> keys = new ArrayList<>();
+        stored.forEach(
+                first,
+                last,
+                row -> {
+                    if (CoreSections.HIDDEN.has(row.section())) {
+                        hidden.reveal(row, keys).ifPresent(visitor);
+                    } else {
+                        visitor.accept(decryptOrLock(row));
+                    }
+                });
     }
 }

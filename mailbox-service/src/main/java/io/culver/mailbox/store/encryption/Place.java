@@ -28,7 +28,9 @@ public record Place(Kind kind, AccountId owner, Octets address) {
         CHUNK(7),
         PARCEL_ROW(8),
         MANIFEST(9),
-        REGISTRY_ROW(10);
+        REGISTRY_ROW(10),
+        CREDENTIAL(20),
+        LOGINS(21);
 
         /** A stored format. */
         private final byte number;

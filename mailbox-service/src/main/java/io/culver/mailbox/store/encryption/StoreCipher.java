@@ -47,14 +47,8 @@ public final class StoreCipher {
     public Store above(Store stored) {
         AccountStore accounts = stored.accounts();
         keys.recoverBy(new StoredKeyRecovery(config, stored, accounts));
-        var registry =
-                new EncryptedRegistry(
-                        accounts.registry(),
-                        config,
-                        this,
-                        keys.passing(),
-                        stored.marks(),
-                        Optional.empty());
+        EncryptedRows rows = rowsOf(stored);
+        keys.attach(rows);
         return new Store(
                 new EncryptedLog(stored.accountLog(), this, keys),
                 new EncryptedObjects(stored.snapshots(), this),
@@ -70,17 +64,32 @@ public final class StoreCipher {
                 stored.marks(),
                 new AccountStore(
                         accounts.directory(),
-                        accounts.credentials(),
-                        accounts.logins(),
+                        rows.credentials(),
+                        rows.logins(),
                         accounts.grants(),
                         accounts.sharing(),
-                        registry),
+                        rows.registry()),
                 stored.disk(),
                 stored.backup(),
                 stored.lostChanges(),
                 Optional.of(keys),
                 stored.layout(),
                 stored.onClose());
+    }
+
+    private EncryptedRows rowsOf(Store stored) {
+        AccountStore accounts = stored.accounts();
+        Registry registry = accounts.registry();
+        var finalization = new Finalization(stored.marks(), config.clock());
+        var cipher =
+                new RowCipher(config, this, keys, keys.passing(), stored.marks(), finalization);
+        var names = new NameKeys(registry, config, keys, finalization);
+        var hidden = new HiddenNames(registry, names, config.random());
+        return new EncryptedRows(
+                new EncryptedCredentials(accounts.credentials(), this, finalization),
+                new EncryptedLogins(accounts.logins(), this, finalization),
+                new EncryptedRegistry(registry, cipher, hidden, Optional.empty()),
+                it -> stored.accountLog().head(it).isPresent());
     }
 
     /** False if no value is ever encrypted by this process. */

@@ -42,10 +42,9 @@ final class ValueFormat {
                 isWorthCompressing(place, plain) ? Compression.compress(plain) : Optional.empty();
         byte format = compressed.isPresent() ? COMPRESSED : UNCOMPRESSED;
         ByteBuffer value = compressed.orElseGet(() -> ByteBuffer.wrap(plain));
-        // An object can have several rows, and may be written twice: the rows of both writes must
-        // fit together.
+
         Octets sealed =
-                place.kind() == Place.Kind.OBJECT
+                isRepeatable(place.kind())
                         ? key.sealRepeatably(value, place.authenticated(format))
                         : key.seal(value, place.authenticated(format), random);
         ByteBuffer stored =
@@ -53,6 +52,16 @@ final class ValueFormat {
                         .put(0, format)
                         .put(HEADER, sealed.shared());
         return stored.putInt(CRC_AT, crc(place, stored.array())).array();
+    }
+
+    /**
+     * An object can have several rows, and may be written twice: the rows of both writes must fit
+     * together. The others are replaced by compare-and-set, which would need one more read.
+     */
+    private static boolean isRepeatable(Place.Kind kind) {
+        return kind == Place.Kind.OBJECT
+                || kind == Place.Kind.REGISTRY_ROW
+                || kind == Place.Kind.CREDENTIAL;
     }
 
     /** A chunk that is not compressed begins with 0. */

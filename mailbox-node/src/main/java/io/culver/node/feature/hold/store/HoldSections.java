@@ -6,6 +6,7 @@ import static io.culver.storage.catalogue.Fate.Standby.SHIPPED;
 import io.culver.storage.catalogue.Bound;
 import io.culver.storage.catalogue.Erasure;
 import io.culver.storage.catalogue.Fate;
+import io.culver.storage.catalogue.Secrecy;
 import io.culver.storage.catalogue.Section;
 import java.util.List;
 
@@ -20,7 +21,8 @@ public final class HoldSections {
                     "domain and name",
                     "the id of a matter of legal holds",
                     new Bound("all open matters", "those that have ended"),
-                    WITH_HOLD);
+                    WITH_HOLD,
+                    Secrecy.HOLDS);
 
     static final Section ACCOUNTS =
             new Section(
@@ -28,27 +30,28 @@ public final class HoldSections {
                     "id of an account",
                     "its last known name",
                     new Bound("1,000", "the holds that have ended"),
-                    WITH_HOLD);
+                    WITH_HOLD,
+                    Secrecy.encrypted("the records of matters"));
 
     public static final Section ACTIONS =
             new Section(
-                            "matter-actions ID",
-                            "number",
-                            "who did what in the matter",
-                            new Bound("one for each action", "none"),
-                            WITH_HOLD)
-                    .encryptedWith(Section.Key.DATA_KEY);
+                    "matter-actions ID",
+                    "number",
+                    "who did what in the matter",
+                    new Bound("one for each action", "none"),
+                    WITH_HOLD,
+                    Secrecy.alwaysEncrypted("the records of matters"));
 
     static final Section REQUESTS =
             new Section(
-                            "matter-requests ID",
-                            "number",
-                            "a request and its approval",
-                            new Bound(
-                                    "20 open ones of each officer, and those used in a week",
-                                    "the matter's earlier ones"),
-                            WITH_HOLD)
-                    .encryptedWith(Section.Key.DATA_KEY);
+                    "matter-requests ID",
+                    "number",
+                    "a request and its approval",
+                    new Bound(
+                            "20 open ones of each officer, and those used in a week",
+                            "the matter's earlier ones"),
+                    WITH_HOLD,
+                    Secrecy.alwaysEncrypted("the records of matters"));
 
     public static final List<Section> ALL = List.of(MATTERS, ACCOUNTS, ACTIONS, REQUESTS);
 

@@ -9,6 +9,7 @@ import static io.culver.storage.catalogue.Fate.Standby.LOCAL;
 import io.culver.storage.catalogue.Bound;
 import io.culver.storage.catalogue.Erasure;
 import io.culver.storage.catalogue.Fate;
+import io.culver.storage.catalogue.Secrecy;
 import io.culver.storage.catalogue.Section;
 import java.util.List;
 
@@ -21,7 +22,8 @@ public final class PushSections {
                     "push subscriptions, which work only with this installation's key",
                     new Bound("N / 4,096", "as many at most"),
                     Fate.ofAccount(LOCAL, DROPPED, IGNORED, SKIPPED, Erasure.WITH_MAIL)
-                            .onRename("rewritten"));
+                            .onRename("rewritten"),
+                    Secrecy.encrypted("push subscriptions"));
 
     static final Section GUESTS =
             new Section(
@@ -29,7 +31,8 @@ public final class PushSections {
                     Section.ACCOUNT_ID,
                     "its guests who have push subscriptions, and until when",
                     new Bound("N / 4,096", "as many at most"),
-                    Fate.ofAccount(LOCAL, STAYS, IGNORED, SKIPPED, Erasure.WITH_MAIL));
+                    Fate.ofAccount(LOCAL, STAYS, IGNORED, SKIPPED, Erasure.WITH_MAIL),
+                    Secrecy.NUMBERS);
 
     static final Section KEY =
             new Section(
@@ -37,7 +40,8 @@ public final class PushSections {
                     "`vapid`",
                     "the key pair for Web Push",
                     new Bound("1", "none"),
-                    Fate.ofInstallation(LOCAL, SKIPPED, Erasure.NAMES_NOBODY));
+                    Fate.ofInstallation(LOCAL, SKIPPED, Erasure.NAMES_NOBODY),
+                    Secrecy.KEYS);
 
     public static final List<Section> ALL = List.of(SUBSCRIPTIONS, GUESTS, KEY);
 

@@ -93,6 +93,11 @@ final class GuardedAccounts {
         }
 
         @Override
+        public boolean has(AccountId account, String id) {
+            return all.has(account, id);
+        }
+
+        @Override
         public boolean add(AccountId account, StoredCredential credential) {
             return noted(account, credential.id(), () -> all.add(account, credential));
         }

@@ -12,6 +12,7 @@ import io.culver.mailbox.store.LogPositions;
 import io.culver.mailbox.store.SharedPositionRows;
 import io.culver.mailbox.store.Store;
 import io.culver.model.AccountId;
+import io.culver.model.Cause;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Octets;
@@ -118,8 +119,8 @@ public record SiteRecords(
     }
 
     /**
-     * Has no digest if there is nothing to ship. What is damaged has one that differs from all
-     * others.
+     * Has no digest if there is nothing to ship. What is damaged or lacks its key has one that
+     * differs from all others.
      */
     public Primary.Summary summary(RecordKey key) {
         try {
@@ -131,7 +132,9 @@ public record SiteRecords(
                                     .orElse(Octets.EMPTY),
                             false);
         } catch (MailException failure) {
-            failure.rethrowUnless(MailError.CORRUPTION);
+            if (!failure.has(Cause.MISSING_KEY)) {
+                failure.rethrowUnless(MailError.CORRUPTION);
+            }
             return new Primary.Summary(
                     key,
                     Octets.wrap(

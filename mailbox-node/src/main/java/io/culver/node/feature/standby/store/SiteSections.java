@@ -10,6 +10,7 @@ import static io.culver.storage.catalogue.Fate.Standby.SHIPPED;
 import io.culver.storage.catalogue.Bound;
 import io.culver.storage.catalogue.Erasure;
 import io.culver.storage.catalogue.Fate;
+import io.culver.storage.catalogue.Secrecy;
 import io.culver.storage.catalogue.Section;
 import java.util.List;
 
@@ -21,7 +22,8 @@ public final class SiteSections {
                     "a fact",
                     "the role; the key of the port; how to call other sites; due rescues",
                     Bound.readByName("5"),
-                    Fate.ofInstallation(LOCAL, SKIPPED, Erasure.NAMES_NOBODY));
+                    Fate.ofInstallation(LOCAL, SKIPPED, Erasure.NAMES_NOBODY),
+                    Secrecy.SETTINGS);
 
     static final Section NOTICE =
             new Section(
@@ -29,7 +31,8 @@ public final class SiteSections {
                     "`last`",
                     "a number that rises before nodes must know a new role",
                     Bound.readByName("1"),
-                    Fate.ofInstallation(LOCAL, SKIPPED, Erasure.NAMES_NOBODY));
+                    Fate.ofInstallation(LOCAL, SKIPPED, Erasure.NAMES_NOBODY),
+                    Secrecy.NUMBERS);
     static final Section SUSPENSION =
             new Section(
                     "site-suspension",
@@ -38,7 +41,8 @@ public final class SiteSections {
                     new Bound(
                             "the tokens and keys made during a suspension",
                             "those of the last one"),
-                    Fate.ofInstallation(LOCAL, SKIPPED, Erasure.NAMES_NOBODY));
+                    Fate.ofInstallation(LOCAL, SKIPPED, Erasure.NAMES_NOBODY),
+                    Secrecy.SETTINGS);
 
     static final Section PASSES =
             new Section(
@@ -46,7 +50,8 @@ public final class SiteSections {
                     "`heard`, `completeness`, `reinit`",
                     "what the primary has heard; how far the standby is",
                     Bound.readByName("3"),
-                    Fate.ofInstallation(LOCAL, SKIPPED, Erasure.NAMES_NOBODY));
+                    Fate.ofInstallation(LOCAL, SKIPPED, Erasure.NAMES_NOBODY),
+                    Secrecy.NUMBERS);
 
     static final Section LEFT_OUT =
             new Section(
@@ -56,7 +61,8 @@ public final class SiteSections {
                     new Bound(
                             "about 1,000", "a 32nd of the accounts that were left out in ten days"),
                     Fate.ofInstallation(LOCAL, SKIPPED, Erasure.byTopic("in the next pass"))
-                            .onRename("old name"));
+                            .onRename("old name"),
+                    Secrecy.encrypted("the list of what a standby lacks"));
 
     static final Section USED =
             new Section(
@@ -64,7 +70,8 @@ public final class SiteSections {
                     Section.ACCOUNT_ID,
                     "where its log ended at its first use after a forced promotion",
                     Bound.readByName("N / 4,096; the next forced promotion uses them again"),
-                    Fate.ofAccount(LOCAL, STAYS, IGNORED, SKIPPED, Erasure.leaves("the id")));
+                    Fate.ofAccount(LOCAL, STAYS, IGNORED, SKIPPED, Erasure.leaves("the id")),
+                    Secrecy.NUMBERS);
 
     static final Section RESCUED =
             new Section(
@@ -72,7 +79,8 @@ public final class SiteSections {
                     Section.ACCOUNT_ID,
                     "up to where the other site has rescued its log",
                     Bound.readByName("N / 4,096 at most"),
-                    Fate.ofAccount(LOCAL, STAYS, RETAINED, SKIPPED, Erasure.WITH_LOG));
+                    Fate.ofAccount(LOCAL, STAYS, RETAINED, SKIPPED, Erasure.WITH_LOG),
+                    Secrecy.NUMBERS);
 
     static final Section LATER =
             new Section(
@@ -80,7 +88,8 @@ public final class SiteSections {
                     "a part, such as the password",
                     "the term of a change while a rescue was due; other records have derived ids",
                     new Bound("the names, groups and credentials that were changed then", "none"),
-                    Fate.ofAccount(SHIPPED, STAYS, RETAINED, SKIPPED, Erasure.WITH_LOG));
+                    Fate.ofAccount(SHIPPED, STAYS, RETAINED, SKIPPED, Erasure.WITH_LOG),
+                    Secrecy.NAMES);
 
     public static final Section RESCUE =
             new Section(
@@ -88,7 +97,8 @@ public final class SiteSections {
                     "`rescue`",
                     "where an interrupted rescue resumes",
                     Bound.readByName("1"),
-                    Fate.ofInstallation(LOCAL, SKIPPED, Erasure.NAMES_NOBODY));
+                    Fate.ofInstallation(LOCAL, SKIPPED, Erasure.NAMES_NOBODY),
+                    Secrecy.WORK);
 
     static final Section CHANGED_KEYS =
             new Section(
@@ -96,7 +106,8 @@ public final class SiteSections {
                     "id of a record",
                     "the key of a changed record that waits for the standby",
                     Bound.readByName("a 4,096th of those records"),
-                    Fate.ofInstallation(LOCAL, SKIPPED, Erasure.byTopic("in the next pass")));
+                    Fate.ofInstallation(LOCAL, SKIPPED, Erasure.byTopic("in the next pass")),
+                    Secrecy.encrypted("the list of what a standby lacks"));
 
     public static final List<Section> ALL =
             List.of(

@@ -6,6 +6,7 @@ import static io.culver.storage.catalogue.Fate.Rescue.SKIPPED;
 import io.culver.storage.catalogue.Bound;
 import io.culver.storage.catalogue.Erasure;
 import io.culver.storage.catalogue.Fate;
+import io.culver.storage.catalogue.Secrecy;
 import io.culver.storage.catalogue.Section;
 
 /** What the registry stores for accounts that arrive. */
@@ -21,7 +22,8 @@ public final class MoveSections {
                             Fate.Pack.STAYS,
                             IGNORED,
                             SKIPPED,
-                            Erasure.WITH_MAIL));
+                            Erasure.WITH_MAIL),
+                    Secrecy.HOLDS);
 
     /** It outlasts the rows that the arrival deletes. */
     public static final Section REPLACED =

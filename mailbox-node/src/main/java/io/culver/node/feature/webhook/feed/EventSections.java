@@ -8,6 +8,7 @@ import static io.culver.storage.catalogue.Fate.Standby.SHIPPED;
 import io.culver.storage.catalogue.Bound;
 import io.culver.storage.catalogue.Erasure;
 import io.culver.storage.catalogue.Fate;
+import io.culver.storage.catalogue.Secrecy;
 import io.culver.storage.catalogue.Section;
 import java.util.List;
 
@@ -19,7 +20,8 @@ public final class EventSections {
                     "name and domain",
                     "a receiver with positions of its own, as in `receivers.proto`",
                     new Bound("100", "those that were removed"),
-                    Fate.ofDomain(SHIPPED, AS_SETTING, Erasure.byTopic("by `domain remove`")));
+                    Fate.ofDomain(SHIPPED, AS_SETTING, Erasure.byTopic("by `domain remove`")),
+                    Secrecy.SETTINGS);
 
     public static final Section RECEIVERS =
             new Section(
@@ -27,7 +29,8 @@ public final class EventSections {
                     "name and domain; `@generation`",
                     "a receiver with shared positions; `DOMAIN` is empty for all domains",
                     new Bound("4", "those that the domain has removed"),
-                    Fate.ofDomain(SHIPPED, AS_SETTING, Erasure.byTopic("by `domain remove`")));
+                    Fate.ofDomain(SHIPPED, AS_SETTING, Erasure.byTopic("by `domain remove`")),
+                    Secrecy.SETTINGS);
 
     public static final Section DOMAINS =
             new Section(
@@ -35,7 +38,8 @@ public final class EventSections {
                     "domain",
                     "none: it has had a receiver",
                     new Bound("a 32nd of the domains that ever had a receiver", "removed domains"),
-                    Fate.ofDomain(SHIPPED, SKIPPED, Erasure.byTopic("by `domain remove`")));
+                    Fate.ofDomain(SHIPPED, SKIPPED, Erasure.byTopic("by `domain remove`")),
+                    Secrecy.NAMES);
 
     public static final Section COMMON_ERRORS =
             new Section(
@@ -43,7 +47,8 @@ public final class EventSections {
                     "number of a receiver",
                     "its last error",
                     Bound.readByName("104"),
-                    Fate.ofInstallation(LOCAL, SKIPPED, Erasure.byTopic("with the receiver")));
+                    Fate.ofInstallation(LOCAL, SKIPPED, Erasure.byTopic("with the receiver")),
+                    Secrecy.SETTINGS);
 
     public static final Section ERRORS =
             new Section(
@@ -51,21 +56,22 @@ public final class EventSections {
                     "number of a receiver",
                     "its last error",
                     Bound.readByName("4"),
-                    Fate.ofDomain(LOCAL, SKIPPED, Erasure.byTopic("with the receiver")));
+                    Fate.ofDomain(LOCAL, SKIPPED, Erasure.byTopic("with the receiver")),
+                    Secrecy.SETTINGS);
 
     public static final Section JOURNAL =
             new Section(
-                            "journal-pages RECEIVER",
-                            "page",
-                            "the journal of events of accounts, their access, and tasks",
-                            new Bound("4,001, as a ring", "a 25th of the events that have expired"),
-                            Fate.ofDomain(
-                                            SHIPPED,
-                                            SKIPPED,
-                                            Erasure.byTopic("after 30 days, or with the receiver"))
-                                    .onRename("old name")
-                                    .inNewLife("numbers skip"))
-                    .encryptedWith(Section.Key.DATA_KEY);
+                    "journal-pages RECEIVER",
+                    "page",
+                    "the journal of events of accounts, their access, and tasks",
+                    new Bound("4,001, as a ring", "a 25th of the events that have expired"),
+                    Fate.ofDomain(
+                                    SHIPPED,
+                                    SKIPPED,
+                                    Erasure.byTopic("after 30 days, or with the receiver"))
+                            .onRename("old name")
+                            .inNewLife("numbers skip"),
+                    Secrecy.alwaysEncrypted("events of accounts"));
 
     public static final Section SENT =
             new Section(
@@ -73,7 +79,8 @@ public final class EventSections {
                     "fixed",
                     "how far that journal was sent",
                     Bound.readByName("1"),
-                    Fate.ofDomain(SHIPPED, SKIPPED, Erasure.byTopic("with the receiver")));
+                    Fate.ofDomain(SHIPPED, SKIPPED, Erasure.byTopic("with the receiver")),
+                    Secrecy.NUMBERS);
 
     public static final Section JOURNALS =
             new Section(
@@ -83,7 +90,8 @@ public final class EventSections {
                     new Bound(
                             "a quarter of the receivers that chose accounts or tasks",
                             "those that were removed"),
-                    Fate.ofDomain(SHIPPED, SKIPPED, Erasure.byTopic("with the receiver")));
+                    Fate.ofDomain(SHIPPED, SKIPPED, Erasure.byTopic("with the receiver")),
+                    Secrecy.SETTINGS);
 
     public static final Section LOSS =
             new Section(
@@ -92,7 +100,8 @@ public final class EventSections {
                     "when the store last lost changes, after which journals skip numbers",
                     Bound.readByName("1"),
                     Fate.ofInstallation(SHIPPED, SKIPPED, Erasure.NAMES_NOBODY)
-                            .inNewLife("written anew"));
+                            .inNewLife("written anew"),
+                    Secrecy.NUMBERS);
 
     public static final List<Section> ALL =
             List.of(
