@@ -28,17 +28,17 @@ public final class MoveSections {
     /** It outlasts the rows that the arrival deletes. */
     public static final Section REPLACED =
             new Section(
-                            "replaced-XYZ",
-                            Section.ACCOUNT_ID,
-                            "the demands and links of an account that an unpack is replacing; digests of its shares and filters",
-                            Bound.readByName("few"),
-                            Fate.ofAccount(
-                                    Fate.Standby.LOCAL,
-                                    Fate.Pack.STAYS,
-                                    IGNORED,
-                                    SKIPPED,
-                                    Erasure.WITH_LOG))
-                    .encryptedWith(Section.Key.OWNERS_KEY);
+                    "replaced-XYZ",
+                    Section.ACCOUNT_ID,
+                    "the demands and links of an account that an unpack is replacing; digests of its shares and filters",
+                    Bound.readByName("few"),
+                    Fate.ofAccount(
+                            Fate.Standby.LOCAL,
+                            Fate.Pack.STAYS,
+                            IGNORED,
+                            SKIPPED,
+                            Erasure.WITH_LOG),
+                    Secrecy.encrypted("what an unpack replaces").by(Section.Key.OWNERS_KEY));
 
     private MoveSections() {}
 }
