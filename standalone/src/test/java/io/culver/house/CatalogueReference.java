@@ -6,6 +6,7 @@ import io.culver.storage.catalogue.Fate;
 import io.culver.storage.catalogue.Secrecy;
 import io.culver.storage.catalogue.Section;
 import io.culver.storage.catalogue.StoredTable;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -29,6 +30,8 @@ final class CatalogueReference {
     private static final String SECRECY = "Encrypted with | Or readable, because";
     private static final String OF_ACCOUNT = "the account's key";
     private static final String OF_INSTALLATION = "the installation's key";
+
+    private static final int ROW_WIDTH = 134;
 
     private CatalogueReference() {}
 
@@ -85,15 +88,26 @@ final class CatalogueReference {
 
     private static String encrypted() {
         Map<String, Set<String>> byKey = new LinkedHashMap<>();
-        declared()
-                .filter(it -> it.getKey().key() != Section.Key.NONE)
-                .forEach(it ->
-                        byKey.computeIfAbsent(it.getValue(), _ -> new LinkedHashSet<>())
-                                .add(it.getKey().what()));
+        for (Map.Entry<Secrecy, String> it : declared().toList()) {
+            if (it.getKey().key() != Section.Key.NONE) {
+                byKey.computeIfAbsent(it.getValue(), _ -> new LinkedHashSet<>())
+                        .add(it.getKey().what());
+            }
+        }
         return markdown(
                 "Encrypted | With",
                 byKey.entrySet().stream()
-                        .map(it -> String.join("; ", it.getValue()) + " | " + it.getKey()));
+                        .flatMap(it -> rows(it.getValue(), " | " + it.getKey()).stream()));
+    }
+
+    /** As few as fit the width of a page. */
+    private static List<String> rows(Set<String> items, String end) {
+        List<String> rows = new ArrayList<>();
+        for (String item : items) {
+            boolean fits = !rows.isEmpty() && (rows.getLast() + item + end).length() <= ROW_WIDTH;
+            rows.add(fits ? rows.removeLast() + "; " + item : item);
+        }
+        return rows.stream().map(it -> it + end).toList();
     }
 
     private static String readable() {

@@ -194,7 +194,8 @@ public final class AccountSections {
                     "the id of the account that is linked to it",
                     Bound.readByName("entries that ever had an account / 4,096"),
                     Fate.ofInstallation(
-                            Fate.Standby.LOCAL, SKIPPED, Erasure.leaves("a digest and an id")));
+                            Fate.Standby.LOCAL, SKIPPED, Erasure.leaves("a digest and an id")),
+                    Secrecy.LINKS);
 
     public static final Section OIDC_SUBJECTS =
             new Section(

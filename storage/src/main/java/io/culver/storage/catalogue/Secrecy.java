@@ -61,7 +61,7 @@ public record Secrecy(Section.Key key, String what, String why, Release since) {
 
     public static final Secrecy HASHES =
             readable(
-                    "how many words people's names have, how long they are, and which begin alike",
+                    "the lengths of words in people's names, and which begin alike",
                     "a search by prefix needs that; it does not show whose they are");
 
     /** For the table of the registry. */
