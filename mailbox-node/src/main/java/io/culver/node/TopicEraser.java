@@ -4,6 +4,7 @@ import io.culver.accounts.directory.AccountDeletion;
 import io.culver.accounts.store.DirectoryEntry;
 import io.culver.mailbox.owner.DeletionGuard;
 import io.culver.model.AccountId;
+import io.culver.model.Cause;
 import io.culver.node.frame.api.Topic;
 import io.culver.node.frame.record.DeclaredRows;
 import io.culver.storage.catalogue.Erasure;
@@ -17,7 +18,12 @@ record TopicEraser(List<Topic> topics, DeclaredRows rows, DeletionGuard guard)
         implements AccountDeletion.Eraser {
     @Override
     public void erase(DirectoryEntry account) {
-        topics.forEach(it -> it.erase(account));
+        // One topic that waits for a key must not keep the data of all others.
+        List<Topic> waiting =
+                topics.stream()
+                        .filter(it -> !Cause.MISSING_KEY.passes(() -> it.erase(account)))
+                        .toList();
+        waiting.forEach(it -> it.erase(account));
         if (guard.keeps(account.account())) {
             rows.eraseUnderHold(account.account());
         } else {

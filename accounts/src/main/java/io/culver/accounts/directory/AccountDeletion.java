@@ -10,6 +10,7 @@ import io.culver.accounts.store.Deletion;
 import io.culver.accounts.store.DirectoryEntry;
 import io.culver.accounts.store.Intent;
 import io.culver.model.AccountId;
+import io.culver.model.Cause;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
@@ -149,7 +150,7 @@ public final class AccountDeletion {
         if (mail.deleteContents(entry.account())) {
             store.logins().delete(entry.account());
         }
-        erase(entry);
+        eraseReadable(entry);
     }
 
     /**
@@ -157,12 +158,17 @@ public final class AccountDeletion {
      * to sweeping.
      */
     public void deleteAtNextSweep(LoginName login) {
-        delete(login, Intent.Kind.DELETE_FOR_GOOD, this::erase);
+        delete(login, Intent.Kind.DELETE_FOR_GOOD, this::eraseReadable);
     }
 
     private void erase(DirectoryEntry entry) {
         store.credentials().deleteAll(entry.account());
         erasers.forEach(it -> it.erase(entry));
+    }
+
+    /** What waits for a key is left to {@link #forget}, which repeats the step. */
+    private void eraseReadable(DirectoryEntry entry) {
+        Cause.MISSING_KEY.passes(() -> erase(entry));
     }
 
     private void delete(LoginName login, Intent.Kind kind, Consumer<DirectoryEntry> erasure) {
@@ -212,16 +218,22 @@ public final class AccountDeletion {
         return entry;
     }
 
-    /** The shares go before the log is closed, as only an open one lists them. */
+    /**
+     * The shares go before the log is closed, as only an open one lists them. Without its key their
+     * records stay, and the guests' lists skip the closed account.
+     */
     private void close(AccountId account) {
         listener.changed(account, AccessChange.DELETED);
-        List<AccountId> guests = mail.shares(account).users();
+        Optional<List<AccountId>> guests =
+                Cause.MISSING_KEY.otherwise(
+                        () -> Optional.of(mail.shares(account).users()), Optional.empty());
         directory
                 .findDeletion(account)
-                .filter(it -> !guests.isEmpty() || !it.entry().aliases().isEmpty())
+                .filter(it ->
+                        !guests.equals(Optional.of(List.of())) || !it.entry().aliases().isEmpty())
                 .filter(this::isRestorable)
                 .ifPresent(ended()::noteTimeOf);
-        guests.forEach(it -> store.sharing().delete(it, account));
+        guests.orElse(List.of()).forEach(it -> store.sharing().delete(it, account));
         watchers.forEach(it -> it.beforeClosing(account));
         mail.close(account);
         mail.deleteIndex(account);
@@ -245,7 +257,7 @@ public final class AccountDeletion {
             directory
                     .findDeletion(account)
                     .filter(it -> !isRestorable(it))
-                    .ifPresent(it -> erase(it.entry()));
+                    .ifPresent(it -> eraseReadable(it.entry()));
         }
     }
 
@@ -320,6 +332,7 @@ public final class AccountDeletion {
                         .findDeletion(account)
                         .filter(it -> isRestorable(it) && hasLog(account) && findLive(it).isEmpty())
                         .orElseThrow(AccountNames::unknown);
+        mail.requireKey(account); // a name beside a closed log would bounce mail
         DirectoryEntry entry = allowed.apply(ended().remainderOf(deletion));
         boolean isBack =
                 directory.add(entry)
@@ -453,7 +466,7 @@ public final class AccountDeletion {
      */
     public void forget(DirectoryEntry entry) {
         AccountId account = entry.account();
-        detach(entry);
+        detach(entry, Runnable::run);
         store.logins().delete(account);
         erasers.forEach(it -> it.forget(account));
         directory.forgetDeletion(account);
@@ -464,14 +477,14 @@ public final class AccountDeletion {
      * history of logins.
      */
     public void hide(DirectoryEntry entry) {
-        detach(entry);
+        detach(entry, Cause.MISSING_KEY::passes);
         directory.putDeletion(Deletion.erased(entry));
     }
 
-    private void detach(DirectoryEntry entry) {
+    private void detach(DirectoryEntry entry, Consumer<Runnable> step) {
         AccountId account = entry.account();
-        erase(entry);
-        erasers.forEach(it -> it.detach(account));
+        step.accept(() -> erase(entry));
+        erasers.forEach(it -> step.accept(() -> it.detach(account)));
         store.sharing().deleteAll(account);
         groups.removeFromAll(account);
     }

@@ -45,6 +45,9 @@ public interface MailLifecycle {
     /** Undoes {@link #close}. Can be repeated. */
     void open(AccountId account);
 
+    /** Fails with {@code UNAVAILABLE} if the account's data key is missing. */
+    default void requireKey(AccountId account) {}
+
     /** Deletes the copy of the account's search index. */
     void deleteIndex(AccountId account);
 

@@ -11,6 +11,7 @@ import io.culver.accounts.limits.AccountLimits;
 import io.culver.accounts.limits.DomainLimits;
 import io.culver.accounts.store.AccountDirectory;
 import io.culver.model.AccountId;
+import io.culver.model.Cause;
 import io.culver.model.DomainName;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
@@ -247,7 +248,8 @@ final class DomainUsageUpdates {
     /** An account that cannot be read takes no mail, and counts as one with the standard quota. */
     Share.Member shareOf(AccountId account) {
         try {
-            return Share.of(mail.quotaSettings(account));
+            return Share.of(
+                    Cause.MISSING_KEY.otherwise(() -> mail.quotaSettings(account), Map.of()));
         } catch (MailException failure) {
             failure.rethrowUnless(MailError.CORRUPTION, MailError.NO_SUCH_ACCOUNT);
             return Share.of(Map.of());

@@ -5,6 +5,7 @@ import io.culver.accounts.directory.NameForms;
 import io.culver.accounts.hosting.ledger.Share;
 import io.culver.accounts.store.AccountDirectory;
 import io.culver.accounts.store.DirectoryEntry;
+import io.culver.model.Cause;
 import io.culver.model.DomainName;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
@@ -137,7 +138,7 @@ final class LimitedDirectory extends ForwardingDirectory {
             Supplier<T> write,
             T success) {
         List<Consumer<Boolean>> ends =
-                watchers.stream().map(it -> it.changing(before, after)).toList();
+                watchers.stream().map(it -> notify(it, before, after)).toList();
         T outcome = write.get();
         // After a retry, the store may find the entry that this call has written.
         boolean isMade =
@@ -145,6 +146,16 @@ final class LimitedDirectory extends ForwardingDirectory {
                         || (after.isPresent() && all.find(after.get().login()).equals(after));
         ends.forEach(it -> it.accept(isMade));
         return outcome;
+    }
+
+    /** A deletion needs no key. */
+    private static Consumer<Boolean> notify(
+            DirectoryWatcher watcher,
+            Optional<DirectoryEntry> before,
+            Optional<DirectoryEntry> after) {
+        return after.isPresent()
+                ? watcher.changing(before, after)
+                : Cause.MISSING_KEY.otherwise(() -> watcher.changing(before, after), _ -> {});
     }
 
     private <T> T entering(DirectoryEntry entry, Supplier<T> write) {

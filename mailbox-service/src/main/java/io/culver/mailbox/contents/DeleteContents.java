@@ -10,8 +10,10 @@ import io.culver.mailbox.store.BlobStore;
 import io.culver.mailbox.store.MessageStore;
 import io.culver.mailbox.store.MetaPage;
 import io.culver.model.AccountId;
+import io.culver.model.BlobId;
 import io.culver.model.DataSize;
 import io.culver.model.EmailId;
+import io.culver.model.MailError;
 import io.culver.model.MailException;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -28,6 +30,9 @@ import org.slf4j.LoggerFactory;
  */
 public final class DeleteContents implements ContentDeleter {
     private static final Logger log = LoggerFactory.getLogger(DeleteContents.class);
+
+    /** So many times the highest chunk that was found, in case the next probe hit a gap. */
+    private static final int SPARE = 4;
 
     private final MessageStore metas;
     private final BlobStore blobs;
@@ -107,10 +112,29 @@ public final class DeleteContents implements ContentDeleter {
         return emails.size() - withoutMeta.size();
     }
 
-    /** Deletes as many chunks as a message can have, as only the metadata had their number. */
+    /**
+     * Only the metadata had the number of chunks. It is bounded by probes, as a lost key leaves all
+     * messages of an account without metadata, and each can have thousands of chunks.
+     */
     private void deleteDamaged(AccountId account, EmailId email) {
-        blobs.delete(ContentBlob.of(account, email), chunks(MailboxLimits.MESSAGE_SIZE));
+        BlobId blob = ContentBlob.of(account, email);
+        int most = chunks(MailboxLimits.MESSAGE_SIZE);
+        int highest = Integer.highestOneBit(most - 1);
+        while (highest > 1 && !exists(blob, highest)) {
+            highest /= 2;
+        }
+        blobs.delete(blob, Math.min(most, SPARE * highest));
         metas.delete(account, email);
+    }
+
+    private boolean exists(BlobId blob, int chunk) {
+        try {
+            var _ = blobs.uncached().getUnencrypted(blob, chunk);
+            return true;
+        } catch (MailException failure) {
+            failure.rethrowUnless(MailError.NO_SUCH_MESSAGE, MailError.CORRUPTION);
+            return failure.error() == MailError.CORRUPTION;
+        }
     }
 
     @Override

@@ -9,6 +9,7 @@ import io.culver.mailbox.limits.MailboxLimits;
 import io.culver.mailbox.limits.MemoryLimits;
 import io.culver.mailbox.store.AccountLog;
 import io.culver.mailbox.store.Head;
+import io.culver.mailbox.store.SnapshotStore;
 import io.culver.model.AccountId;
 import io.culver.model.DataSize;
 import io.culver.model.MailError;
@@ -303,9 +304,9 @@ public final class AccountOwners implements AutoCloseable {
         return new WholeState(account, environment, () -> owners.remove(account));
     }
 
-    /** Reads an account from another log, with the objects of this store. */
-    public WholeState wholeState(AccountId account, AccountLog other) {
-        return new WholeState(account, environment.with(other), () -> {});
+    /** Reads an account from another log and its objects. */
+    public WholeState wholeState(AccountId account, AccountLog other, SnapshotStore objects) {
+        return new WholeState(account, environment.with(other).with(objects), () -> {});
     }
 
     /** The limits of an account without its own settings. May read the store. */

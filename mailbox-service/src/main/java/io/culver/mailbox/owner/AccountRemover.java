@@ -33,6 +33,7 @@ final class AccountRemover {
      * DeletionGuard#require}.
      */
     void remove() {
+        environment.guard().giveUpLostKey(account);
         Optional<Head> head = environment.log().head(account);
         if (head.isPresent()) {
             if (!head.get().isClosed()) {
@@ -53,6 +54,7 @@ final class AccountRemover {
 
     /** Deletes the contents that a closed log names, and keeps the rest for {@link #remove}. */
     void removeContents() {
+        environment.guard().giveUpLostKey(account);
         environment.log().head(account).filter(Head::isClosed).ifPresent(this::deleteContents);
     }
 
@@ -61,6 +63,7 @@ final class AccountRemover {
      * still finds those that are left.
      */
     private void deleteContents(Head head) {
+        environment.guard().require(account); // before the log is read, whose key may be missing
         var emails = new ReservedEmails(account, environment);
         long unswept = emails.firstUnswept(head);
         for (Lives.Emails it : emails.skipped(head)) {

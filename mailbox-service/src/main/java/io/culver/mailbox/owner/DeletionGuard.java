@@ -3,11 +3,14 @@ package io.culver.mailbox.owner;
 import io.culver.accounts.store.Registry;
 import io.culver.mailbox.store.AccountLog;
 import io.culver.mailbox.store.CoreSections;
+import io.culver.mailbox.store.Encryption;
 import io.culver.mailbox.store.Store;
 import io.culver.model.AccountId;
+import io.culver.model.Cause;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.storage.catalogue.Section;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
@@ -23,15 +26,22 @@ public final class DeletionGuard {
     private static final ScopedValue<AccountId> COPIED_ANEW = ScopedValue.newInstance();
 
     private final Registry registry;
+    private final Optional<Encryption> encryption;
     private volatile BooleanSupplier isPaused = () -> false;
     private volatile Predicate<AccountId> isSpared = _ -> false;
 
+    /** For those who only ask about holds. */
     public DeletionGuard(Registry registry) {
+        this(registry, Optional.empty());
+    }
+
+    private DeletionGuard(Registry registry, Optional<Encryption> encryption) {
         this.registry = registry;
+        this.encryption = encryption;
     }
 
     public static DeletionGuard of(Store store) {
-        return new DeletionGuard(store.accounts().registry());
+        return new DeletionGuard(store.accounts().registry(), store.encryption());
     }
 
     /** Whether the account is under hold. Fails with {@code UNAVAILABLE} if that cannot be read. */
@@ -42,7 +52,10 @@ public final class DeletionGuard {
 
     private boolean hasRow(Section section, AccountId account) {
         try {
-            return registry.find(section.of(account).text(), account.toString()).isPresent();
+            // Only a row that exists can lack its key.
+            return Cause.MISSING_KEY.otherwise(
+                    () -> registry.find(section.of(account).text(), account.toString()).isPresent(),
+                    true);
         } catch (MailException failure) {
             failure.rethrowUnless(MailError.CORRUPTION);
             // The caller would take the account's log for damaged, and stop serving it.
@@ -56,12 +69,27 @@ public final class DeletionGuard {
      * holds.
      */
     public void require(AccountId account) {
-        boolean isCopiedAnew = COPIED_ANEW.isBound() && COPIED_ANEW.get().equals(account);
-        if (!isCopiedAnew && keeps(account)) {
+        if (forbidsRemoval(account)) {
             throw new MailException(
                     MailError.CANNOT,
                     "The account's data cannot be replaced or removed now: ask the operator");
         }
+    }
+
+    private boolean forbidsRemoval(AccountId account) {
+        return !(COPIED_ANEW.isBound() && COPIED_ANEW.get().equals(account)) && keeps(account);
+    }
+
+    /** As {@link Encryption#lacksKey}. */
+    public boolean lacksKey(AccountId account) {
+        return encryption.filter(it -> it.lacksKey(account)).isPresent();
+    }
+
+    /** As {@link Encryption#giveUp}. Under hold, the mail waits for its key instead. */
+    public void giveUpLostKey(AccountId account) {
+        encryption
+                .filter(it -> !it.masterKeys().isEmpty() && !forbidsRemoval(account))
+                .ifPresent(it -> it.giveUp(account));
     }
 
     /**

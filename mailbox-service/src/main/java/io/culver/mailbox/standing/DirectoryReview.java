@@ -6,8 +6,10 @@ import io.culver.accounts.store.DirectoryEntry;
 import io.culver.accounts.store.DirectorySlice;
 import io.culver.mailbox.round.Pass;
 import io.culver.mailbox.round.Round;
+import io.culver.model.Cause;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 
 /**
  * Asks the LDAP directory about this node's share of the accounts. So a user who does not log in is
@@ -28,9 +30,10 @@ public record DirectoryReview(
 
     private void review(Pass pass) {
         if (!isStandby.getAsBoolean()) {
+            Consumer<DirectoryEntry> visit = it -> Cause.MISSING_KEY.passes(() -> review(it, pass));
             pass.forEachOwn(
                     DirectorySlice.ALL,
-                    slice -> standings.directory().forEach(slice, slice, it -> review(it, pass)));
+                    slice -> standings.directory().forEach(slice, slice, visit));
         }
     }
 

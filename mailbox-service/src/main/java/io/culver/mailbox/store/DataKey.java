@@ -13,22 +13,38 @@ import java.util.Optional;
  * @param usedFrom values are encrypted from this time on
  * @param hasPlainData whether the account is older than its key
  * @param unusedSince when the account was found to be erased
+ * @param replacesLost whether it has replaced a lost key when the account was erased
  */
 public record DataKey(
         AccountId account,
         Map<String, Octets> forms,
         Instant usedFrom,
         boolean hasPlainData,
-        Optional<Instant> unusedSince) {
+        Optional<Instant> unusedSince,
+        boolean replacesLost) {
     public DataKey {
         forms = Map.copyOf(forms);
     }
 
+    /** An account's first key. */
+    public DataKey(
+            AccountId account,
+            Map<String, Octets> forms,
+            Instant usedFrom,
+            boolean hasPlainData,
+            Optional<Instant> unusedSince) {
+        this(account, forms, usedFrom, hasPlainData, unusedSince, false);
+    }
+
+    public DataKey replacingLost() {
+        return new DataKey(account, forms, usedFrom, hasPlainData, unusedSince, true);
+    }
+
     public DataKey withForms(Map<String, Octets> others) {
-        return new DataKey(account, others, usedFrom, hasPlainData, unusedSince);
+        return new DataKey(account, others, usedFrom, hasPlainData, unusedSince, replacesLost);
     }
 
     public DataKey withUnusedSince(Optional<Instant> time) {
-        return new DataKey(account, forms, usedFrom, hasPlainData, time);
+        return new DataKey(account, forms, usedFrom, hasPlainData, time, replacesLost);
     }
 }

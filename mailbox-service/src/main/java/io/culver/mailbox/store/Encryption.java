@@ -32,8 +32,24 @@ public interface Encryption {
     Optional<Instant> addKey(AccountId account, KeyChain chain);
 
     /**
-     * The keys for whose lack calls have failed lately, and would fail again, in words for the
-     * operator.
+     * Whether the stored key is absent, damaged or another one, although the account's data need
+     * it. That counts among the {@link #missingKeys}. If this node has the key, it stores it again.
      */
+    boolean lacksKey(AccountId account);
+
+    /**
+     * Checks the row of the installation's key, and a bounded number of those of cached keys that
+     * have encrypted since they were read. Stores lost ones again, if it can.
+     */
+    void checkUsedKeys();
+
+    /**
+     * To be called before the data of a deleted account are removed. If its key is lost, it gets a
+     * new one, and what the lost one has encrypted counts as damaged from now on. So all that
+     * deletes damaged data needs no key. Does nothing to an account whose log is not closed.
+     */
+    void giveUp(AccountId account);
+
+    /** The keys that were found missing, and still are, in words for the operator. */
     List<String> missingKeys();
 }

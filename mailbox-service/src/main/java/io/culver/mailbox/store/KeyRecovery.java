@@ -21,6 +21,9 @@ public interface KeyRecovery {
     /** Whether the account exists, and needs a key that its row does not have. */
     boolean isLost(AccountId account);
 
+    /** Whether a stored value was encrypted with a data key of this owner. */
+    boolean isNeeded(AccountId owner);
+
     /**
      * Stores a key under the active master key alone, if it is the one that its account lacks.
      *

@@ -11,6 +11,7 @@ import io.culver.mailbox.sharing.AclIdentifiers;
 import io.culver.mailbox.store.AccountLog;
 import io.culver.mailbox.store.Head;
 import io.culver.model.AccountId;
+import io.culver.model.Cause;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.MailboxName;
@@ -191,6 +192,13 @@ public final class AccountLogLifecycle implements MailLifecycle {
     /** Otherwise the account is closed, damaged or follows another server, and has no guests. */
     private boolean isPassing(AccountId account, MailException failure) {
         return failure.isTemporary() && !owners.statuses().isFollowing(account);
+    }
+
+    @Override
+    public void requireKey(AccountId account) {
+        if (owners.guard().lacksKey(account)) {
+            throw Cause.MISSING_KEY.because("run 'culver encryption recover-key' first");
+        }
     }
 
     @Override

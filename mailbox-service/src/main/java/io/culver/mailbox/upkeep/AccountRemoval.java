@@ -12,6 +12,7 @@ import io.culver.mailbox.store.SharedPositionRows;
 import io.culver.mailbox.store.UidlPages;
 import io.culver.mailbox.work.Step;
 import io.culver.model.AccountId;
+import io.culver.model.Cause;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import org.slf4j.Logger;
@@ -94,8 +95,11 @@ public final class AccountRemoval {
                             "Deleted account is kept, as its log is open; 'culver site erase' removes it");
             return;
         }
-        copies.drop(account, Optional.empty());
-        if (copies.find(account).version().isPresent()) {
+        owners.guard().giveUpLostKey(account);
+        // An account under hold is hidden also if its copy must wait for a key.
+        if (isKept
+                ? Cause.MISSING_KEY.otherwise(() -> keepsCopy(account), false)
+                : keepsCopy(account)) {
             return;
         }
         if (isKept) {
@@ -110,6 +114,12 @@ public final class AccountRemoval {
             accounts.forget(deletion.entry());
             log.atInfo().addKeyValue("account", account).log("Data of a deleted account removed");
         }
+    }
+
+    /** Deletes the copy of the index, and returns whether a part of it must stay for now. */
+    private boolean keepsCopy(AccountId account) {
+        copies.drop(account, Optional.empty());
+        return copies.find(account).version().isPresent();
     }
 
     private void deletePositions(AccountId account) {

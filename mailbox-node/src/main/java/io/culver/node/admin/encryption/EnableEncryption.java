@@ -1,7 +1,9 @@
 package io.culver.node.admin.encryption;
 
 import io.culver.accounts.store.DirectoryEntry;
+import io.culver.mailbox.store.Encryption;
 import io.culver.mailbox.store.KeyChain;
+import io.culver.mailbox.store.encryption.KeyRows;
 import io.culver.model.Cause;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
@@ -114,17 +116,23 @@ public record EnableEncryption(
     public Enabled run(Call<EncryptionTopic> on, Consumer<Enabled> progress) {
         EncryptionTopic topic = EncryptionTopic.ofOperator(on);
         KeyChain wanted = checked(topic);
+        boolean isFirst =
+                topic.rows().registry().find(KeyRows.CHAIN_SECTION, KeyRows.CHAIN).isEmpty();
         topic.layer().mark();
         DueEncryption.mark(topic.rows().registry());
         KeyChain chain = topic.rows().begin(wanted);
         topic.neighbours().due().check();
-        topic.addInstallationKey(chain);
+        if (!isFirst) {
+            topic.lostKeys().requireNoneOfInstallationLost();
+        }
+        var _ = topic.layer().addKey(Encryption.INSTALLATION, chain);
+
         var sums =
                 new AtomicReference<>(
                         new Enabled(false, chain.active(), 0, 0, Optional.empty(), 0, List.of()));
         topic.walks()
                 .accounts(
-                        it -> addKey(topic, it, chain),
+                        it -> addKey(topic, it, chain, isFirst),
                         batch -> progress.accept(sums.updateAndGet(it -> it.plus(batch))));
         DueEncryption.unmark(topic.rows().registry());
         topic.neighbours().due().check();
@@ -134,8 +142,12 @@ public record EnableEncryption(
                 true, all.key, all.accounts, all.added, all.usedFrom, all.failed, List.of());
     }
 
-    private static Outcome addKey(EncryptionTopic topic, DirectoryEntry account, KeyChain chain) {
+    private static Outcome addKey(
+            EncryptionTopic topic, DirectoryEntry account, KeyChain chain, boolean isFirst) {
         try {
+            if (!isFirst && topic.lostKeys().lacksKey(account.account())) {
+                throw Cause.MISSING_KEY.refusal();
+            }
             return new Outcome(topic.layer().addKey(account.account(), chain), Optional.empty());
         } catch (MailException failure) {
             if (!failure.has(Cause.MISSING_KEY)) {
@@ -146,7 +158,7 @@ public record EnableEncryption(
                     Optional.of(
                             AccountNote.of(
                                     account,
-                                    "its data key is lost or damaged, and was not replaced")));
+                                    "its data key is lost or damaged, and was not replaced: run 'culver encryption recover-key'")));
         }
     }
 

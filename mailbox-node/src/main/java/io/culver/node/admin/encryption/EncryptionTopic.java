@@ -2,7 +2,6 @@ package io.culver.node.admin.encryption;
 
 import io.culver.accounts.store.Registry;
 import io.culver.mailbox.MailboxService;
-import io.culver.mailbox.contents.StoredGlobalScripts;
 import io.culver.mailbox.peer.StoreCopy;
 import io.culver.mailbox.round.Round;
 import io.culver.mailbox.store.Encryption;
@@ -68,6 +67,7 @@ public final class EncryptionTopic implements Topic {
     private final MailboxService core;
     private final Neighbours neighbours;
     private final KeyRows rows;
+    private final LostKeys lostKeys;
     private final MultiGauge gauge;
     private volatile List<String> missing = List.of();
 
@@ -81,6 +81,7 @@ public final class EncryptionTopic implements Topic {
                         .map(Encryption::masterKeys)
                         .orElse(MasterKeys.NONE);
         rows = new KeyRows(registry(), masters, new SecureRandom());
+        lostKeys = new LostKeys(core.mail().store(), rows);
         gauge = MultiGauge.builder("culver_missing_encryption_key").register(core.node().meters());
     }
 
@@ -105,7 +106,12 @@ public final class EncryptionTopic implements Topic {
         return rows;
     }
 
+    LostKeys lostKeys() {
+        return lostKeys;
+    }
+
     public Neighbours neighbours() {
+
         return neighbours;
     }
 
@@ -156,12 +162,6 @@ public final class EncryptionTopic implements Topic {
                                 "the store is not encrypted: run 'culver encryption enable'"));
     }
 
-    /** The read fails if that key is lost, which is never replaced. */
-    void addInstallationKey(KeyChain chain) {
-        var _ = core.mail().store().indexManifests().find(StoredGlobalScripts.ROW);
-        var _ = layer().addKey(Encryption.INSTALLATION, chain);
-    }
-
     /** Whether the account has a log, an unfinished operation or a legal hold. */
     boolean needsKey(AccountId account) {
         return account.equals(Encryption.INSTALLATION)
@@ -186,11 +186,16 @@ public final class EncryptionTopic implements Topic {
 
     @Override
     public List<Round> rounds() {
-        return List.of(Round.every(Duration.ofSeconds(30), "master-keys", _ -> check()).urgent());
+        return List.of(
+                Round.every(Duration.ofSeconds(30), "master-keys", _ -> check()).urgent(),
+                lostKeys.round(this::check));
     }
 
     /** Also names a key that only the file has lost, as the node would not start again. */
-    void check() {
+    synchronized void check() {
+        if (!rows.masters().isEmpty()) {
+            lostKeys.checkKeysInUse();
+        }
         neighbours.due().check();
         Set<String> now =
                 new TreeSet<>(

@@ -2,9 +2,8 @@ package io.culver.node.admin.encryption;
 
 import io.culver.accounts.store.DirectoryEntry;
 import io.culver.mailbox.store.DataKey;
+import io.culver.mailbox.store.Encryption;
 import io.culver.mailbox.store.KeyChain;
-import io.culver.model.MailError;
-import io.culver.model.MailException;
 import io.culver.node.frame.api.Argument;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
@@ -26,7 +25,9 @@ import java.util.function.Consumer;
         task = true,
         reportsProgress = true,
         atStandby = true,
-        text = {"Shows the master keys, and lists the accounts that have plain data."})
+        text = {
+            "Shows the master keys, and lists the accounts that have plain data or lack their keys."
+        })
 public record ShowEncryption(
         @Argument(
                         option = "--summary",
@@ -56,20 +57,36 @@ public record ShowEncryption(
      * The progress, or the result.
      *
      * @param plain the accounts that have plain data
-     * @param notes about such accounts, each reported once
+     * @param notes about such accounts and those without their keys, each reported once
+     * @param keyless the accounts whose data keys are missing
      */
     public record EncryptionStatus(
             boolean isDone,
             MasterKeyState keys,
             long accounts,
             long plain,
-            List<AccountNote> notes) {
-        private EncryptionStatus plus(List<Optional<AccountNote>> batch) {
-            List<AccountNote> found = batch.stream().flatMap(Optional::stream).toList();
+            List<AccountNote> notes,
+            Optional<Long> keyless) {
+        private static EncryptionStatus of(
+                boolean isDone, MasterKeyState keys, long accounts, long plain, long keyless) {
             return new EncryptionStatus(
-                    false, keys, accounts + batch.size(), plain + found.size(), found);
+                    isDone, keys, accounts, plain, List.of(), Optional.of(keyless));
+        }
+
+        private EncryptionStatus plus(List<Optional<Finding>> batch) {
+            List<Finding> found = batch.stream().flatMap(Optional::stream).toList();
+            long lacking = found.stream().filter(Finding::lacksKey).count();
+            return new EncryptionStatus(
+                    false,
+                    keys,
+                    accounts + batch.size(),
+                    plain + found.size() - lacking,
+                    found.stream().map(Finding::note).toList(),
+                    keyless.map(it -> it + lacking));
         }
     }
+
+    private record Finding(boolean lacksKey, AccountNote note) {}
 
     @Override
     public boolean carriesHolds() {
@@ -88,15 +105,22 @@ public record ShowEncryption(
     @Override
     public EncryptionStatus run(Call<EncryptionTopic> on, Consumer<EncryptionStatus> progress) {
         EncryptionTopic topic = topic(on);
-        var sums = new AtomicReference<>(new EncryptionStatus(false, keys(topic), 0, 0, List.of()));
+        var sums = new AtomicReference<>(EncryptionStatus.of(false, keys(topic), 0, 0, 0));
         if (!summary && sums.get().keys.active.isPresent()) {
+            var _ = topic.lostKeys().lacksKey(Encryption.INSTALLATION);
             topic.walks()
                     .accounts(
-                            it -> plainData(topic, it).map(text -> AccountNote.of(it, text)),
+                            it -> examine(topic, it),
                             batch -> progress.accept(sums.updateAndGet(it -> it.plus(batch))));
         }
         EncryptionStatus all = sums.get();
-        return new EncryptionStatus(true, all.keys, all.accounts, all.plain, List.of());
+        // Anew, with the keys that the walk has found missing.
+        return EncryptionStatus.of(
+                true,
+                summary ? all.keys : keys(topic),
+                all.accounts,
+                all.plain,
+                all.keyless.orElse(0L));
     }
 
     private static MasterKeyState keys(EncryptionTopic topic) {
@@ -112,25 +136,29 @@ public record ShowEncryption(
                 topic.neighbours().hasPlainStandby().getAsBoolean());
     }
 
-    private static Optional<String> plainData(EncryptionTopic topic, DirectoryEntry account) {
-        try {
-            Optional<DataKey> key = topic.rows().find(account.account());
-            if (key.isEmpty()) {
-                return Optional.of("has no data key; run 'culver encryption enable'");
-            }
-            return key.filter(DataKey::hasPlainData)
-                    .map(it ->
-                            "plain data from before "
-                                    + it.usedFrom().truncatedTo(ChronoUnit.SECONDS));
-        } catch (MailException failure) {
-            failure.rethrowUnless(MailError.CORRUPTION);
-            return Optional.of("its data key is damaged");
+    private static Optional<Finding> examine(EncryptionTopic topic, DirectoryEntry account) {
+        if (topic.lostKeys().lacksKey(account.account())) {
+            String advice =
+                    "its data key is missing, and its mail waits: run 'culver encryption recover-key'";
+            return Optional.of(new Finding(true, AccountNote.of(account, advice)));
         }
+        return plainData(topic.rows().find(account.account()))
+                .map(it -> new Finding(false, AccountNote.of(account, it)));
+    }
+
+    private static Optional<String> plainData(Optional<DataKey> key) {
+        if (key.isEmpty()) {
+            return Optional.of("has no data key; run 'culver encryption enable'");
+        }
+        return key.filter(DataKey::hasPlainData)
+                .map(it ->
+                        "plain data from before " + it.usedFrom().truncatedTo(ChronoUnit.SECONDS));
     }
 
     @Override
     public void print(EncryptionStatus result, Output out) {
         result.notes.forEach(it -> out.line("%s", it.line()));
+
         if (!result.isDone) {
             return;
         }
@@ -143,6 +171,9 @@ public record ShowEncryption(
         if (keys.active.isPresent() && !summary) {
             out.line("accounts with plain data: %s of %s", result.plain, result.accounts);
         }
+        result.keyless
+                .filter(it -> it > 0)
+                .ifPresent(it -> out.failure("accounts without their data keys: " + it));
         keys.missing.forEach(it -> out.failure("missing: " + it));
     }
 

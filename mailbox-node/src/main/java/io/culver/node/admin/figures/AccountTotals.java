@@ -5,6 +5,7 @@ import io.culver.accounts.store.DirectorySlice;
 import io.culver.accounts.store.Registry;
 import io.culver.mailbox.owner.AccountOwners;
 import io.culver.model.AccountId;
+import io.culver.model.Cause;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
@@ -96,7 +97,9 @@ public final class AccountTotals {
         try {
             return owners.quota(account).usage().getOrDefault(QuotaResource.STORAGE, 0L);
         } catch (MailException failure) {
-            if (failure.error() == MailError.UNAVAILABLE && isReadable(account)) {
+            if (failure.error() == MailError.UNAVAILABLE
+                    && !failure.has(Cause.MISSING_KEY)
+                    && isReadable(account)) {
                 throw failure;
             }
             return 0;

@@ -108,9 +108,14 @@ public final class KeyTopic implements Topic {
                         .map(it -> it.entry().account())
                         .toList();
         return files.stream()
-                .filter(it -> accounts.stream().anyMatch(it.lacksKey()))
+                .filter(it -> accounts.stream().anyMatch(account -> lacksKey(it, account)))
                 .map(it -> KeyRecord.line(it.setting(), UNKNOWN))
                 .toList();
+    }
+
+    /** A missing data key hides which other keys an account needs. */
+    private static boolean lacksKey(KeyFile file, AccountId account) {
+        return Cause.MISSING_KEY.otherwise(() -> file.lacksKey().test(account), false);
     }
 
     /** Only the first key encrypts now, but an earlier version may have used any. */

@@ -1,6 +1,7 @@
 package io.culver.node.admin.upkeep;
 
 import io.culver.model.LoginName;
+import io.culver.model.MailException;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.task.Excerpts;
 import io.culver.node.frame.walk.WalkListener;
@@ -50,6 +51,12 @@ final class Findings implements WalkListener {
                 new WalkPosition(earlier.finished(), earlier.position()),
                 findings);
         return findings.sums;
+    }
+
+    @Override
+    public void lacksKey(LoginName account, MailException refusal, WalkPosition position) {
+        news(account, News.noted("not checked: " + refusal.getMessage()));
+        ended(account, News.NONE, position);
     }
 
     @Override

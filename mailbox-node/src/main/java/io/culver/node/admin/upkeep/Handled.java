@@ -1,6 +1,7 @@
 package io.culver.node.admin.upkeep;
 
 import io.culver.model.LoginName;
+import io.culver.model.MailException;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.task.Excerpts;
 import io.culver.node.frame.task.Measurable;
@@ -51,8 +52,21 @@ public record Handled(
             AllAccounts all,
             AccountJob job,
             Consumer<Handled> progress) {
+        return each(chosen, on, all, job, progress, false);
+    }
+
+    /**
+     * @param skipsKeyless whether an account without its key is only noted
+     */
+    static Handled each(
+            ChosenAccounts chosen,
+            Call<?> on,
+            AllAccounts all,
+            AccountJob job,
+            Consumer<Handled> progress,
+            boolean skipsKeyless) {
         Handled earlier = on.task().lastProgress(Handled.class).orElse(NOTHING);
-        var sums = new Sums(earlier, progress);
+        var sums = new Sums(earlier, progress, skipsKeyless);
         chosen.run(
                 on, all, job, "", new WalkPosition(earlier.finished(), earlier.position()), sums);
         return sums.now;
@@ -61,9 +75,11 @@ public record Handled(
     private static final class Sums implements WalkListener {
         private final Consumer<Handled> progress;
         private final List<String> notes;
+        private final boolean skipsKeyless;
         private Handled now;
 
-        Sums(Handled earlier, Consumer<Handled> progress) {
+        Sums(Handled earlier, Consumer<Handled> progress, boolean skipsKeyless) {
+            this.skipsKeyless = skipsKeyless;
             this.progress = progress;
             notes = new ArrayList<>(earlier.notes);
             now = earlier;
@@ -84,6 +100,16 @@ public record Handled(
             } else if (notes.size() < Excerpts.MOST) {
                 notes.add(Excerpts.of(account + ": " + news.note().get()));
             }
+        }
+
+        @Override
+        public void lacksKey(LoginName account, MailException refusal, WalkPosition position) {
+            // One that no note names would count as done.
+            if (!skipsKeyless || notes.size() >= Excerpts.MOST) {
+                throw refusal;
+            }
+            news(account, News.noted(String.valueOf(refusal.getMessage())));
+            ended(account, News.NONE, position);
         }
 
         @Override

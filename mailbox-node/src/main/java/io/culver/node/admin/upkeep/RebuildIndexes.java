@@ -43,14 +43,21 @@ public record RebuildIndexes(
                 on,
                 on.topic().all(),
                 on.topic().rebuilding(),
-                progress);
+                progress,
+                true);
     }
 
     @Override
     public void print(Handled result, Output out) {
         result.latest()
                 .ifPresent(it -> {
-                    if (it.ended()) {
+                    Optional<String> skipped =
+                            result.notes().stream()
+                                    .filter(note -> note.startsWith(it.account() + ": "))
+                                    .findAny();
+                    if (skipped.isPresent()) {
+                        out.failure(skipped.get());
+                    } else if (it.ended()) {
                         out.line(
                                 "%s: rebuilt (%d messages)",
                                 account.orElse(it.account()), it.messages());

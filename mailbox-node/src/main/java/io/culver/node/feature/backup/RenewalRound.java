@@ -3,9 +3,11 @@ package io.culver.node.feature.backup;
 import io.culver.mailbox.limits.LifeLimits;
 import io.culver.mailbox.round.Pass;
 import io.culver.mailbox.round.Round;
+import io.culver.model.AccountId;
 import io.culver.node.frame.walk.AllAccounts;
 import io.culver.node.frame.walk.WalkPosition;
 import io.culver.node.frame.walk.job.AccountJob;
+import io.culver.node.frame.walk.job.News;
 import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -20,10 +22,16 @@ final class RenewalRound {
     /** Also before the first pass, when most users return. */
     private static final Duration PERIOD = Duration.ofMinutes(1);
 
+    /** The first use renews an account whose key is back, so the next walk need not hurry. */
+    private static final Duration WHILE_KEYS_LACK = Duration.ofDays(1);
+
     private final Renewals renewals;
     private final AllAccounts all;
     private final AccountJob job;
     private WalkPosition position = WalkPosition.START;
+
+    /** Whether the present walk has met an account without its key. */
+    private boolean waits;
 
     RenewalRound(Renewals renewals, AllAccounts all) {
         this.renewals = renewals;
@@ -35,8 +43,16 @@ final class RenewalRound {
                                         "renew",
                                         AccountJob.Kind.STORE,
                                         LifeLimits.ACCOUNTS_AT_ONCE / 2,
-                                        (order, _) ->
-                                                renewals.renewUnlessUnreadable(order.account())));
+                                        (order, out) ->
+                                                out.accept(
+                                                        News.counted(
+                                                                awaitsKey(order.account())
+                                                                        ? 1
+                                                                        : 0))));
+    }
+
+    private boolean awaitsKey(AccountId account) {
+        return renewals.renewUnlessUnreadable(account).awaitsKey();
     }
 
     Round round() {
@@ -48,18 +64,25 @@ final class RenewalRound {
             all.directory()
                     .forEachDeletion(it -> {
                         pass.giveWay();
-                        var _ = renewals.renewUnlessUnreadable(it.entry().account());
+                        waits |= awaitsKey(it.entry().account());
                     });
             all.walk(
                     job,
                     "",
                     position,
-                    (_, _, reached) -> {
+                    (_, totals, reached) -> {
+                        waits |= totals.count(0) > 0;
                         position = reached;
                         pass.giveWay();
                     });
-            renewals.end();
-            log.atInfo().log("All accounts of the restored store are renewed");
+            if (waits) {
+                waits = false;
+                position = WalkPosition.START;
+                pass.nextAfter(WHILE_KEYS_LACK);
+            } else {
+                renewals.end();
+                log.atInfo().log("All accounts of the restored store are renewed");
+            }
         }
     }
 }

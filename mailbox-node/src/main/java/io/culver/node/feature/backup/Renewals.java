@@ -16,6 +16,7 @@ import io.culver.mailbox.store.Head;
 import io.culver.mailbox.store.LoadedRows;
 import io.culver.mailbox.store.Store;
 import io.culver.model.AccountId;
+import io.culver.model.Cause;
 import io.culver.model.HeapShare;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
@@ -34,6 +35,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -55,6 +57,10 @@ public final class Renewals {
      * @param lastKept the time of the last change before the life that it has begun
      */
     record Outcome(boolean isCut, Optional<Instant> lastKept, Optional<String> damage) {
+        boolean awaitsKey() {
+            return damage.equals(Optional.of(WITHOUT_KEY));
+        }
+
         static Outcome unchanged(Optional<String> damage) {
             return new Outcome(false, Optional.empty(), damage);
         }
@@ -71,6 +77,10 @@ public final class Renewals {
     private final Semaphore room;
 
     private volatile boolean isOver;
+
+    /** What a pass reports of an account that is renewed once its key is back. */
+    static final String WITHOUT_KEY =
+            "its data key is missing: run 'culver encryption recover-key'";
 
     /**
      * @param store whose log renews nothing
@@ -233,7 +243,8 @@ public final class Renewals {
 
     /**
      * Renews all accounts, also deleted ones: the former life may have undeleted them. One that is
-     * deleted or undeleted meanwhile is renewed by that.
+     * deleted or undeleted meanwhile is renewed by that. The restore does not end while an account
+     * waits for its key.
      *
      * @param out gets those that have a name, on the calling thread
      */
@@ -242,13 +253,17 @@ public final class Renewals {
             Executor threads,
             int atOnce,
             BiConsumer<LoginName, Outcome> out) {
+        var waits = new AtomicBoolean();
+        BiConsumer<LoginName, Outcome> note = (_, it) -> waits.compareAndSet(false, it.awaitsKey());
         inGroups(
                 visitor -> directory.forEachDeletion(it -> visitor.accept(it.entry())),
                 threads,
                 atOnce,
-                (_, _) -> {});
-        inGroups(directory::forEach, threads, atOnce, out);
-        end();
+                note);
+        inGroups(directory::forEach, threads, atOnce, note.andThen(out));
+        if (!waits.get()) {
+            end();
+        }
     }
 
     private void inGroups(
@@ -278,11 +293,17 @@ public final class Renewals {
         finish.run();
     }
 
-    /** A damaged head or mark must not keep a pass from the other accounts. */
+    /** A damaged head or mark, or a missing key, must not keep a pass from the other accounts. */
     Outcome renewUnlessUnreadable(AccountId account) {
         try {
             return renew(account);
         } catch (MailException failure) {
+            if (failure.has(Cause.MISSING_KEY)) {
+                log.atWarn()
+                        .addKeyValue("account", account)
+                        .log("Account of the restored store stays closed until its key is back");
+                return Outcome.unchanged(Optional.of(WITHOUT_KEY));
+            }
             failure.rethrowUnless(MailError.CORRUPTION);
             return leave(
                     account,

@@ -12,6 +12,7 @@ import io.culver.mailbox.store.LoadedRows;
 import io.culver.mailbox.store.LogEntry;
 import io.culver.mailbox.store.OutlinedHead;
 import io.culver.model.AccountId;
+import io.culver.model.Cause;
 import io.culver.model.ModSeq;
 import io.culver.model.Octets;
 import java.util.List;
@@ -55,6 +56,14 @@ final class RenewingLog implements AccountLog {
         return account;
     }
 
+    /**
+     * For calls that need no key, by which an account is deleted. Nobody can read its mail before
+     * it is renewed.
+     */
+    private AccountId renewedIfPossible(AccountId account) {
+        return Cause.MISSING_KEY.otherwise(() -> renewed(account), account);
+    }
+
     @Override
     public void create(AccountId account, Head beginning) {
         if (!renewals.isOver() && logs.head(account).isEmpty()) {
@@ -65,17 +74,17 @@ final class RenewingLog implements AccountLog {
 
     @Override
     public Map<AccountId, Head> heads(List<AccountId> accounts) {
-        return logs.heads(accounts.stream().map(this::renewed).toList());
+        return logs.heads(accounts.stream().map(this::renewedIfPossible).toList());
     }
 
     @Override
     public Optional<Head> head(AccountId account) {
-        return logs.head(renewed(account));
+        return logs.head(renewedIfPossible(account));
     }
 
     @Override
     public Optional<OutlinedHead> outlinedHead(AccountId account) {
-        return logs.outlinedHead(renewed(account));
+        return logs.outlinedHead(renewedIfPossible(account));
     }
 
     @Override
@@ -106,12 +115,12 @@ final class RenewingLog implements AccountLog {
 
     @Override
     public void setStatus(AccountId account, Head.Status expected, Head.Status next) {
-        logs.setStatus(renewed(account), expected, next);
+        logs.setStatus(renewedIfPossible(account), expected, next);
     }
 
     @Override
     public void delete(AccountId account) {
-        logs.delete(renewed(account));
+        logs.delete(renewedIfPossible(account));
     }
 
     @Override

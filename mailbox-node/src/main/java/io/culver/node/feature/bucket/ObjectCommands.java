@@ -5,6 +5,7 @@ import io.culver.accounts.store.AccountDirectory;
 import io.culver.accounts.store.DirectoryEntry;
 import io.culver.mailbox.limits.ObjectLimits;
 import io.culver.model.AccountId;
+import io.culver.model.Cause;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.node.feature.bucket.access.ObjectEnvironment;
@@ -251,7 +252,13 @@ public final class ObjectCommands {
                 accounts.isEmpty()
                         ? AccountSample.of(directory)
                         : new AccountSample(accounts, accounts.size());
-        sample.accounts().forEach(it -> count(it, locationCounts));
+        List<String> warnings = new ArrayList<>();
+        for (AccountId it : sample.accounts()) {
+            if (!Cause.MISSING_KEY.passes(() -> count(it, locationCounts))) {
+                warnings.add("account " + it + " is not counted, as its data key is missing");
+            }
+        }
+        warnings.addAll(warnings(sample));
         return new State(
                 buckets(),
                 trouble(),
@@ -263,12 +270,12 @@ public final class ObjectCommands {
                 keepsRows(),
                 sample.total(),
                 locationCounts,
-                warnings(sample));
+                warnings);
     }
 
     private List<String> warnings(AccountSample sample) {
         List<String> all = new ArrayList<>(environment.watch().warnings());
-        if (sample.accounts().stream().anyMatch(environment.keys()::needsOlderKey)) {
+        if (sample.accounts().stream().anyMatch(it -> needsOlderKey(it, false))) {
             all.add(
                     "old mail needs an older key of culver.objects.keys; 'culver objects status --keys' counts its accounts");
         }
@@ -295,7 +302,7 @@ public final class ObjectCommands {
     public long countUnderOlderKeys() {
         var count = new AtomicLong();
         Consumer<DirectoryEntry> check =
-                it -> count.addAndGet(environment.keys().needsOlderKey(it.account()) ? 1 : 0);
+                it -> count.addAndGet(needsOlderKey(it.account(), true) ? 1 : 0);
         directory.forEach(check);
         directory.forEachDeletion(it -> check.accept(it.entry()));
         return count.get();
@@ -329,5 +336,13 @@ public final class ObjectCommands {
                 throw e.withText("account " + account.value() + ": " + e.getMessage());
             }
         }
+    }
+
+    /**
+     * @param ifUnknown the answer while the account's data key is missing
+     */
+    private boolean needsOlderKey(AccountId account, boolean ifUnknown) {
+        return Cause.MISSING_KEY.otherwise(
+                () -> environment.keys().needsOlderKey(account), ifUnknown);
     }
 }

@@ -5,6 +5,7 @@ import io.culver.accounts.store.Registry;
 import io.culver.mailbox.owner.DeletionGuard;
 import io.culver.mailbox.round.Round;
 import io.culver.model.AccountId;
+import io.culver.model.Cause;
 import io.culver.model.Undelivered;
 import io.culver.model.time.Clocks;
 import io.culver.node.feature.past.history.PastLimits;
@@ -180,7 +181,9 @@ public record UndeliveredMail(
 
     void sweep(DirectorySlice slice) {
         Table<Listed> accounts = accounts(slice);
-        accounts.stream().forEach(listed -> sweepAccount(accounts, listed.getKey()));
+        accounts.stream()
+                .forEach(listed ->
+                        Cause.MISSING_KEY.passes(() -> sweepAccount(accounts, listed.getKey())));
     }
 
     /** Deletes the expired days of an account, and its listing if no day is left. */

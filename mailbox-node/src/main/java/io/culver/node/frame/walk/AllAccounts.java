@@ -2,6 +2,7 @@ package io.culver.node.frame.walk;
 
 import io.culver.accounts.store.AccountDirectory;
 import io.culver.mailbox.work.Step;
+import io.culver.model.MailException;
 import io.culver.node.frame.walk.job.AccountJob;
 import io.culver.node.frame.walk.job.JobOrder;
 import java.util.List;
@@ -10,7 +11,10 @@ import java.util.function.Function;
 
 /** Runs a job for each account, on all nodes. Thread-safe. */
 public record AllAccounts(AccountDirectory directory, NodeJobs jobs) {
-    /** Skips accounts that are deleted meanwhile. Any other failure of a job ends the walk. */
+    /**
+     * Skips accounts that are deleted meanwhile. Any other failure of a job ends the walk, unless
+     * the listener accepts a missing key.
+     */
     public void walk(AccountJob job, String argument, WalkPosition from, WalkListener listener) {
         Step.pause(
                 0,
@@ -48,7 +52,11 @@ public record AllAccounts(AccountDirectory directory, NodeJobs jobs) {
                             var order =
                                     new JobOrder(
                                             range.id(), Optional.empty(), argument.apply(range));
-                            lanes.add(order, listener::news, _ -> listener.ended(range));
+                            lanes.add(
+                                    order,
+                                    listener::news,
+                                    _ -> listener.ended(range),
+                                    AllAccounts::fail);
                         }
                         lanes.finish();
                     }
@@ -60,6 +68,11 @@ public record AllAccounts(AccountDirectory directory, NodeJobs jobs) {
         lanes.add(
                 new JobOrder(account.account(), Optional.of(account.login()), argument),
                 news -> listener.news(account.login(), news),
-                totals -> listener.ended(account.login(), totals, account.position()));
+                totals -> listener.ended(account.login(), totals, account.position()),
+                refusal -> listener.lacksKey(account.login(), refusal, account.position()));
+    }
+
+    private static void fail(MailException refusal) {
+        throw refusal;
     }
 }

@@ -1,5 +1,6 @@
 package io.culver.node.frame.walk;
 
+import io.culver.model.Cause;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.node.frame.walk.job.AccountJob;
@@ -53,8 +54,12 @@ final class Lanes implements AutoCloseable {
      * Queues the job for an account. If the walk is far ahead, waits for the oldest visit and
      * reports it.
      */
-    void add(JobOrder order, Consumer<News> onNews, Consumer<News> onEnd) {
-        var visit = new Visit(++added, order, onNews, onEnd);
+    void add(
+            JobOrder order,
+            Consumer<News> onNews,
+            Consumer<News> onEnd,
+            Consumer<MailException> onMissingKey) {
+        var visit = new Visit(++added, order, onNews, onEnd, onMissingKey);
         unreported.add(visit);
         Optional<String> node = jobs.otherNode(job, order.account());
         Parallel.start(lanes.computeIfAbsent(node, _ -> newLane()), visit);
@@ -90,6 +95,7 @@ final class Lanes implements AutoCloseable {
         private final JobOrder order;
         private final Consumer<News> onNews;
         private final Consumer<News> onEnd;
+        private final Consumer<MailException> onMissingKey;
 
         /**
          * The news with a note that are not reported yet. An empty element marks the end of the
@@ -105,7 +111,13 @@ final class Lanes implements AutoCloseable {
 
         private volatile Optional<RuntimeException> failure = Optional.empty();
 
-        Visit(long number, JobOrder order, Consumer<News> onNews, Consumer<News> onEnd) {
+        Visit(
+                long number,
+                JobOrder order,
+                Consumer<News> onNews,
+                Consumer<News> onEnd,
+                Consumer<MailException> onMissingKey) {
+            this.onMissingKey = onMissingKey;
             this.number = number;
             this.order = order;
             this.onNews = onNews;
@@ -128,7 +140,7 @@ final class Lanes implements AutoCloseable {
 
         private void fail(RuntimeException cause) {
             failure = Optional.of(cause);
-            if (!meansDeleted(order, cause)) {
+            if (!meansDeleted(order, cause) && !lacksKey(cause)) {
                 lastWanted.accumulateAndGet(number, Math::min);
             }
         }
@@ -172,6 +184,8 @@ final class Lanes implements AutoCloseable {
             }
             if (failure.isEmpty()) {
                 onEnd.accept(totals);
+            } else if (lacksKey(failure.orElseThrow())) {
+                onMissingKey.accept((MailException) failure.orElseThrow());
             } else if (!meansDeleted(order, failure.orElseThrow())) {
                 throw failure.orElseThrow();
             }
@@ -197,6 +211,10 @@ final class Lanes implements AutoCloseable {
         return order.login().isPresent()
                 && failure instanceof MailException refusal
                 && refusal.error() == MailError.NO_SUCH_ACCOUNT;
+    }
+
+    private static boolean lacksKey(RuntimeException failure) {
+        return failure instanceof MailException refusal && refusal.has(Cause.MISSING_KEY);
     }
 
     private static MailException interrupted() {

@@ -1,6 +1,7 @@
 package io.culver.node.frame.walk;
 
 import io.culver.model.LoginName;
+import io.culver.model.MailException;
 import io.culver.node.frame.walk.job.News;
 
 /**
@@ -9,6 +10,11 @@ import io.culver.node.frame.walk.job.News;
 public interface WalkListener {
     /** Is also called now and then while nothing happens. */
     default void news(LoginName account, News news) {}
+
+    /** Is called instead of {@link #ended}. If it returns, the work continues. */
+    default void lacksKey(LoginName account, MailException refusal, WalkPosition position) {
+        throw refusal;
+    }
 
     /**
      * This account and all before it are done.

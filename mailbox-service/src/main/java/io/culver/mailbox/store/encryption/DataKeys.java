@@ -8,6 +8,7 @@ import io.culver.mailbox.store.Encryption;
 import io.culver.mailbox.store.KeyChain;
 import io.culver.mailbox.store.KeyRecovery;
 import io.culver.model.AccountId;
+import io.culver.model.Cause;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.time.ClockHistory;
@@ -19,7 +20,10 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -35,16 +39,33 @@ final class DataKeys implements Encryption {
     private static final Duration ABSENCE_KEPT = Duration.ofMinutes(1);
     private static final int CACHED = 100_000;
 
-    /** What was read of an account. */
-    private record Known(Optional<SealingKey> key, Instant usedFrom, Instant until) {}
+    /** The reads of one check. */
+    private static final int CHECKED = 500;
+
+    /**
+     * What was read of an account.
+     *
+     * @param dropsUntil so long, values that the key does not open are known to be leftovers
+     */
+    private record Known(
+            Optional<DataKey> row, Optional<SealingKey> key, Instant until, Instant dropsUntil) {
+        Known dropping(Instant end) {
+            return new Known(row, key, until, end);
+        }
+    }
 
     private volatile Optional<AccountRows> accountRows = Optional.empty();
     private final EncryptionConfig config;
     private final KeyRows rows;
     private final StoredLogs logs;
     private final Runnable mark;
-    private final MissingKeys missing;
     private volatile Optional<KeyRecovery> recovery = Optional.empty();
+    private final StoredKeys stored;
+    private final MissingKeys missing = new MissingKeys();
+
+    /** The accounts whose cached keys have encrypted since their rows were last read. */
+    private final Set<AccountId> used = ConcurrentHashMap.newKeySet();
+
     private final Map<AccountId, Known> cache =
             Caffeine.newBuilder()
                     .maximumSize(CACHED)
@@ -57,7 +78,7 @@ final class DataKeys implements Encryption {
         this.rows = new KeyRows(registry, config.keys(), config.random());
         this.logs = logs;
         this.mark = mark;
-        missing = new MissingKeys(config.clock());
+        stored = new StoredKeys(rows, logs);
     }
 
     /** These rows need this object, so they come after it, and before the store is used. */
@@ -119,8 +140,12 @@ final class DataKeys implements Encryption {
         if (config.keys().isEmpty()) {
             return Optional.empty();
         }
-        Known known = cached(account).or(() -> load(account)).orElseGet(() -> noteAbsence(account));
-        return known.key.filter(_ -> !isAwaited(known.usedFrom));
+        Optional<Known> cached = cached(account);
+        if (cached.flatMap(Known::key).isPresent() && used.size() < CACHED) {
+            used.add(account);
+        }
+        Known known = cached.or(() -> load(account)).orElseGet(() -> noteAbsence(account));
+        return known.key.filter(_ -> !isAwaited(known.row.orElseThrow().usedFrom()));
     }
 
     /**
@@ -137,7 +162,12 @@ final class DataKeys implements Encryption {
         if (chain().isPresent()) {
             requireNoneLost(account);
         }
-        var absent = new Known(Optional.empty(), Instant.EPOCH, cacheTime().plus(ABSENCE_KEPT));
+        var absent =
+                new Known(
+                        Optional.empty(),
+                        Optional.empty(),
+                        cacheTime().plus(ABSENCE_KEPT),
+                        Instant.MIN);
         cache.put(account, absent);
         return absent;
     }
@@ -149,56 +179,144 @@ final class DataKeys implements Encryption {
         }
     }
 
-    /** Absent only if the account has been erased and shredded, so that the value is a leftover. */
+    /** Absent only if the account has been erased and shredded. */
     Optional<SealingKey> forReading(AccountId account) {
-        Optional<SealingKey> key =
-                cached(account).flatMap(Known::key).or(() -> load(account).flatMap(Known::key));
-        if (key.isEmpty() && (account.equals(INSTALLATION) || logs.exists(account))) {
-            throw lost(account, _ -> true);
-        }
-        return key;
+        return open(account, Optional::of);
     }
 
     /**
-     * The error for a value that the account's key does not decrypt. Its row may have been put
-     * right by the next call.
+     * Tries the account's key on a value. Absent only for a leftover of an erased account, whose
+     * key was shredded or given up.
      */
-    MailException wrongKey(AccountId account, Predicate<SealingKey> isRight) {
+    <T> Optional<T> open(AccountId account, Function<SealingKey, Optional<T>> attempt) {
+        Optional<Known> cached = cached(account);
+        Optional<T> plain = cached.flatMap(Known::key).flatMap(attempt);
+        if (plain.isPresent()
+                || cached.filter(it -> cacheTime().isBefore(it.dropsUntil)).isPresent()) {
+            return plain;
+        }
+        // The row may have been put right since it was read.
+        Optional<Known> known = load(account);
+        plain = known.flatMap(Known::key).flatMap(attempt);
+        if (plain.isPresent() || isLeftover(account, known)) {
+            return plain;
+        }
         cache.remove(account);
-        return lost(account, isRight);
+        throw lost(account, it -> attempt.apply(it).isPresent());
+    }
+
+    private boolean isLeftover(AccountId account, Optional<Known> known) {
+        if (account.equals(INSTALLATION)) {
+            return false;
+        }
+        Optional<Known> replacement = known.filter(it -> it.row.orElseThrow().replacesLost());
+        if (replacement.isEmpty()) {
+            return !logs.exists(account);
+        }
+        // A restore can put this key beside a log that still needs the lost one.
+        Known key = replacement.get();
+        boolean drops = !logs.isInUse(account) || logs.fits(account, key.key.orElseThrow());
+        if (drops) {
+            cache.replace(account, key, key.dropping(cacheTime().plus(ABSENCE_KEPT)));
+        }
+        return drops;
     }
 
     private MailException lost(AccountId account, Predicate<SealingKey> isRight) {
-        return missing.ofAccount(account, () -> hasKey(account, isRight));
+        return missing.ofAccount(account, () -> isOver(account, isRight));
     }
 
-    private boolean hasKey(AccountId account, Predicate<SealingKey> isRight) {
+    private boolean isOver(AccountId account, Predicate<SealingKey> isRight) {
         try {
-            return rows.find(account)
-                    .map(it -> new SealingKey(rows.decrypt(it).shared()))
-                    .filter(isRight)
-                    .isPresent();
+            return (!account.equals(INSTALLATION) && !logs.exists(account))
+                    || stored.find(account)
+                            .filter(it ->
+                                    isRight.test(it.key())
+                                            || logs.fits(account, it.key())
+                                            || stored.isGivenUp(it))
+                            .isPresent();
         } catch (MailException _) {
             return false;
         }
     }
 
     private Optional<Known> load(AccountId account) {
-        Optional<DataKey> stored = find(account);
-        if (stored.isEmpty()) {
+        keepStored(account);
+        Optional<DataKey> row = find(account);
+        if (row.isEmpty()) {
             return Optional.empty();
         }
         var known =
                 new Known(
-                        Optional.of(decrypt(stored.get())),
-                        stored.get().usedFrom(),
-                        cacheTime().plus(KEY_KEPT));
+                        row,
+                        Optional.of(decrypt(row.get())),
+                        cacheTime().plus(KEY_KEPT),
+                        Instant.MIN);
         // The key of an erased account can be deleted, and the account can return with another one.
-        if (stored.get().unusedSince().isEmpty()) {
+        if (row.get().unusedSince().isEmpty()) {
             cache.put(account, known);
         }
 
         return Optional.of(known);
+    }
+
+    /** Stores a cached key again if its row is lost, and forgets one that the row no longer has. */
+    private void keepStored(AccountId account) {
+        Known known = cache.get(account);
+        if (known != null
+                && known.key.isPresent()
+                && !stored.keep(new StoredKeys.Opened(known.row.orElseThrow(), known.key.get()))) {
+            cache.remove(account, known);
+        }
+    }
+
+    @Override
+    public void checkUsedKeys() {
+        keepStored(INSTALLATION);
+        if (stored.isLost(INSTALLATION)) {
+            var _ = lost(INSTALLATION, _ -> true);
+        }
+        for (AccountId account : used.stream().limit(CHECKED).toList()) {
+            used.remove(account);
+            keepStored(account);
+        }
+    }
+
+    @Override
+    public boolean lacksKey(AccountId account) {
+        if (config.keys().isEmpty()) {
+            return false;
+        }
+        keepStored(account);
+        boolean isLost = isLost(account);
+        if (isLost) {
+            var _ =
+                    missing.ofAccount(
+                            account,
+                            () -> Cause.MISSING_KEY.otherwise(() -> !isLost(account), false));
+        }
+        return isLost;
+    }
+
+    /** The slow trial on all kinds of values is for what no log can show. */
+    private boolean isLost(AccountId account) {
+        boolean needsTrial = account.equals(INSTALLATION) || rows.row(account).isEmpty();
+        return needsTrial
+                ? chain().isPresent() && recovery().isLost(account)
+                : stored.isLost(account);
+    }
+
+    @Override
+    public void giveUp(AccountId account) {
+        if (config.keys().isEmpty() || account.equals(INSTALLATION) || logs.isInUse(account)) {
+            return;
+        }
+        keepStored(account);
+        chain().filter(_ -> stored.mayBeLost(account))
+                .ifPresent(it -> {
+                    stored.replaceLost(account, it);
+                    cache.remove(account);
+                });
     }
 
     private SealingKey decrypt(DataKey key) {
@@ -209,7 +327,7 @@ final class DataKeys implements Encryption {
             missing.note(
                     key.account(),
                     MasterKeys.SETTING + " " + masters,
-                    () -> hasKey(key.account(), _ -> true));
+                    () -> isOver(key.account(), _ -> true));
             throw failure;
         }
     }

@@ -10,13 +10,14 @@ import io.culver.mailbox.store.LoadedRows;
 import io.culver.mailbox.store.LogEntry;
 import io.culver.mailbox.store.OutlinedHead;
 import io.culver.model.AccountId;
+import io.culver.model.Cause;
 import io.culver.model.ModSeq;
 import io.culver.model.Octets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
+import java.util.function.Supplier;
 
 /**
  * Logs whose entries and outlines are encrypted. A head has only numbers and hashes of plain
@@ -82,9 +83,18 @@ record EncryptedLog(AccountLog stored, StoreCipher cipher, DataKeys keys) implem
 
     @Override
     public Optional<OutlinedHead> outlinedHead(AccountId account) {
-        UnaryOperator<Octets> decrypt = it -> cipher.decrypt(outline(account), it);
-        return stored.outlinedHead(account)
-                .map(it -> new OutlinedHead(it.head(), it.outline().map(decrypt)));
+        return stored.outlinedHead(account).map(it -> decrypt(account, it));
+    }
+
+    /** That an account is deleted must be known without its key. */
+    private OutlinedHead decrypt(AccountId account, OutlinedHead found) {
+        Supplier<Optional<Octets>> outline =
+                () -> found.outline().map(it -> cipher.decrypt(outline(account), it));
+        return new OutlinedHead(
+                found.head(),
+                found.head().isClosed()
+                        ? Cause.MISSING_KEY.otherwise(outline, Optional.empty())
+                        : outline.get());
     }
 
     @Override

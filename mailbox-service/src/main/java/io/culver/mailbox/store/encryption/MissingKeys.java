@@ -4,10 +4,6 @@ import io.culver.mailbox.store.Encryption;
 import io.culver.model.AccountId;
 import io.culver.model.Cause;
 import io.culver.model.MailException;
-import io.culver.model.time.Clocks;
-import java.time.Clock;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -15,12 +11,9 @@ import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The keys for whose lack calls have failed lately. Thread-safe. */
+/** The keys that were found missing, until they are back or no longer needed. Thread-safe. */
 final class MissingKeys {
     private static final Logger log = LoggerFactory.getLogger(MissingKeys.class);
-
-    /** Longer than most MTAs wait before they try again. */
-    private static final Duration KEPT = Duration.ofHours(2);
 
     /** Each becomes a series of a metric. */
     private static final int ACCOUNTS = 10;
@@ -28,14 +21,9 @@ final class MissingKeys {
     /**
      * @param isOver tries the key again
      */
-    private record Failure(String key, Instant time, BooleanSupplier isOver) {}
+    private record Failure(String key, BooleanSupplier isOver) {}
 
     private final Map<AccountId, Failure> failures = new ConcurrentHashMap<>();
-    private final Clock clock;
-
-    MissingKeys(Clock clock) {
-        this.clock = Clocks.monotonic(clock);
-    }
 
     /**
      * Notes that an account's own key is lost, damaged or wrong, and returns the error for that.
@@ -52,9 +40,8 @@ final class MissingKeys {
     }
 
     void note(AccountId account, String key, BooleanSupplier isOver) {
-        expire();
         boolean hasRoom = failures.size() < ACCOUNTS || failures.containsKey(account);
-        if (hasRoom && failures.put(account, new Failure(key, clock.instant(), isOver)) == null) {
+        if (hasRoom && failures.put(account, new Failure(key, isOver)) == null) {
             log.atError()
                     .addKeyValue("account", account)
                     .addKeyValue("key", key)
@@ -62,13 +49,7 @@ final class MissingKeys {
         }
     }
 
-    private void expire() {
-        Instant oldest = clock.instant().minus(KEPT);
-        failures.values().removeIf(it -> it.time.isBefore(oldest));
-    }
-
     List<String> list() {
-        expire();
         failures.values().removeIf(it -> it.isOver.getAsBoolean());
         return failures.values().stream().map(Failure::key).distinct().sorted().toList();
     }

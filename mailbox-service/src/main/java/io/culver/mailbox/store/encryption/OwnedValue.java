@@ -58,6 +58,6 @@ record OwnedValue(Place place, Octets encrypted) {
      * and has another one. Fails with {@code UNAVAILABLE} while the key is missing.
      */
     Optional<Octets> decrypt(DataKeys keys) {
-        return keys.forReading(place.owner()).flatMap(this::decrypt);
+        return keys.open(place.owner(), this::decrypt);
     }
 }

@@ -9,12 +9,10 @@ import io.culver.mailbox.store.Store;
 import io.culver.model.AccountId;
 import io.culver.model.EmailId;
 import io.culver.model.Octets;
-import io.culver.storage.codec.SealingKey;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
 
 /**
  * Encrypts and decrypts the values of one store. A damaged value is returned as it is, so that its
@@ -114,13 +112,8 @@ public final class StoreCipher {
         if (!ValueFormat.isEncrypted(place, stored)) {
             return stored;
         }
-        return keys.forReading(place.owner()).map(it -> decrypt(it, place, stored)).orElse(stored);
-    }
-
-    private byte[] decrypt(SealingKey key, Place place, byte[] stored) {
-        Predicate<SealingKey> isRight = it -> ValueFormat.decrypt(it, place, stored).isPresent();
-        return ValueFormat.decrypt(key, place, stored)
-                .orElseThrow(() -> keys.wrongKey(place.owner(), isRight));
+        return keys.open(place.owner(), it -> ValueFormat.decrypt(it, place, stored))
+                .orElseGet(() -> ValueFormat.asDamaged(stored));
     }
 
     public Octets decrypt(Place place, Octets stored) {

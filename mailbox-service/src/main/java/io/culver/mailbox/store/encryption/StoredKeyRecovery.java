@@ -44,6 +44,11 @@ final class StoredKeyRecovery implements KeyRecovery {
         return (key.isEmpty() && needsNoProof) || fit(account, key) == Fit.WRONG;
     }
 
+    @Override
+    public boolean isNeeded(AccountId owner) {
+        return fit(owner, Optional.empty()) == Fit.WRONG;
+    }
+
     private boolean exists(AccountId account) {
         try {
             return account.equals(Encryption.INSTALLATION) || logs.head(account).isPresent();
@@ -82,7 +87,8 @@ final class StoredKeyRecovery implements KeyRecovery {
                             Map.of(master, rows.encrypt(account, key, master)),
                             offered.usedFrom(),
                             offered.hasPlainData() || fit == Fit.UNUSED,
-                            Optional.empty());
+                            Optional.empty(),
+                            offered.replacesLost());
             if (rows.exchange(account, row, Optional.of(stored))) {
                 // A rotation may have begun since, and passed this row.
                 rows.change(account, it -> rows.rotated(it, rows.chain().orElseThrow()));
@@ -136,7 +142,8 @@ final class StoredKeyRecovery implements KeyRecovery {
                                 key.forms(),
                                 key.usedFrom(),
                                 hasPlainData,
-                                Optional.empty()))
+                                Optional.empty(),
+                                key.replacesLost()))
                 .filter(_ -> fit != Fit.WRONG);
     }
 }

@@ -36,6 +36,13 @@ final class ValueFormat {
                 && ByteBuffer.wrap(stored).getInt(CRC_AT) == crc(place, stored);
     }
 
+    /** The value with a wrong checksum. With the right one, readers would report a newer format. */
+    static byte[] asDamaged(byte[] stored) {
+        byte[] damaged = stored.clone();
+        damaged[CRC_AT] = (byte) ~damaged[CRC_AT];
+        return damaged;
+    }
+
     /** Compresses first, as the store cannot compress ciphertext. */
     static byte[] encrypt(SealingKey key, Place place, byte[] plain, RandomGenerator random) {
         Optional<ByteBuffer> compressed =

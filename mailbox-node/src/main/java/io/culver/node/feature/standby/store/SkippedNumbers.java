@@ -13,6 +13,7 @@ import io.culver.mailbox.store.AccountLog;
 import io.culver.mailbox.store.Head;
 import io.culver.mailbox.store.Store;
 import io.culver.model.AccountId;
+import io.culver.model.Cause;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Origin;
@@ -64,7 +65,7 @@ public final class SkippedNumbers {
         private boolean isOver;
 
         synchronized boolean await(AccountId account, Site now) {
-            isOver = isOver || skip(account, now);
+            isOver = isOver || Cause.MISSING_KEY.otherwise(() -> skip(account, now), false);
             return isOver;
         }
     }
@@ -75,8 +76,8 @@ public final class SkippedNumbers {
     }
 
     /**
-     * Returns false if the account is damaged. It accepts no changes then, and skips its numbers
-     * once it is repaired.
+     * Returns false if the account is damaged or lacks its key. It accepts no changes then, and
+     * skips its numbers once it is repaired.
      */
     public boolean tryToSkip(AccountId account) {
         Site now = site.known();

@@ -16,6 +16,7 @@ import io.culver.mailbox.store.Head;
 import io.culver.mailbox.store.NewContent;
 import io.culver.mailbox.store.Store;
 import io.culver.model.AccountId;
+import io.culver.model.Cause;
 import io.culver.model.EntryId;
 import io.culver.model.GroupName;
 import io.culver.model.MailError;
@@ -168,7 +169,8 @@ public final class AccountWriter implements Arrival {
 
     private Optional<AccountState> stateOfDeleted(AccountId id) {
         try {
-            return Optional.of(owners.wholeState(id).readAny().state());
+            return Cause.MISSING_KEY.otherwise(
+                    () -> Optional.of(owners.wholeState(id).readAny().state()), Optional.empty());
         } catch (MailException failure) {
             failure.rethrowUnless(MailError.NO_SUCH_ACCOUNT, MailError.CORRUPTION);
             return Optional.empty();

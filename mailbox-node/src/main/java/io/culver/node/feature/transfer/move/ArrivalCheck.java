@@ -6,7 +6,9 @@ import io.culver.mailbox.limits.MailboxLimits;
 import io.culver.mailbox.owner.WholeState;
 import io.culver.mailbox.store.AccountLog;
 import io.culver.mailbox.store.Head;
+import io.culver.mailbox.store.SnapshotStore;
 import io.culver.mailbox.store.memory.MemoryAccountLog;
+import io.culver.mailbox.store.memory.MemorySnapshotStore;
 import io.culver.model.AccountId;
 import io.culver.model.EntryId;
 import io.culver.model.MailError;
@@ -26,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * written.
  *
  * <p>The log is kept in memory. Objects have random ids, and are stored beside those of the deleted
- * account until the end.
+ * account until the end; in memory if its key is missing.
  */
 public final class ArrivalCheck implements Arrival {
     private final Destination here;
@@ -44,6 +46,7 @@ public final class ArrivalCheck implements Arrival {
     private @Nullable Begun begun;
 
     private boolean continuesDeleted;
+    private SnapshotStore objects;
 
     /**
      * What is in the way.
@@ -55,6 +58,7 @@ public final class ArrivalCheck implements Arrival {
 
     public ArrivalCheck(Destination here) {
         this.here = here;
+        objects = here.store().snapshots();
     }
 
     @Override
@@ -91,20 +95,23 @@ public final class ArrivalCheck implements Arrival {
                         here.check(beginning),
                         new ArrivingLog(id, log, here));
         log.create(id, Head.EMPTY);
-        existing.addAll(here.store().snapshots().list(id));
+        if (here.owners().guard().lacksKey(id)) {
+            objects = new MemorySnapshotStore();
+        }
+        existing.addAll(objects.list(id));
     }
 
     private void stage(AccountPart.CheckpointObject object) {
         AccountId id = begun().account();
         if (existing.add(object.id())) {
             added.add(object.id());
-            here.store().snapshots().put(id, object.id(), object.octets());
+            objects.put(id, object.id(), object.octets());
         }
     }
 
     private void end(AccountPart.End end) {
         begun().log().finish(end);
-        WholeState arriving = here.owners().wholeState(begun().account(), log);
+        WholeState arriving = here.owners().wholeState(begun().account(), log, objects);
         here.check(end, begun().terms(), arriving.read().state());
         continuesDeleted = begun().deleted().filter(arriving::has).isPresent();
     }
@@ -123,7 +130,7 @@ public final class ArrivalCheck implements Arrival {
         // What a failure leaves is deleted with the deleted account, or by its next checkpoints.
         added.stream()
                 .gather(Gatherers.windowFixed(MailboxLimits.IDS_PER_CALL))
-                .forEach(some -> here.store().snapshots().delete(begun().account(), some));
+                .forEach(some -> objects.delete(begun().account(), some));
         added.clear();
     }
 

@@ -11,6 +11,7 @@ import io.culver.mailbox.owner.ContentDeleter;
 import io.culver.mailbox.owner.DeletionGuard;
 import io.culver.mailbox.sharing.AclIdentifiers;
 import io.culver.model.AccountId;
+import io.culver.model.Cause;
 import io.culver.model.EmailId;
 import io.culver.model.MailException;
 import io.culver.node.frame.record.AccountRecords;
@@ -68,7 +69,7 @@ public record ArrivalEnds(Destination here) {
             return here.store().accountLog().head(id).isPresent()
                     && here.owners().wholeState(id).readAny().state().mailboxCount() > 0;
         } catch (MailException failure) {
-            if (failure.isTemporary()) {
+            if (failure.isTemporary() && !failure.has(Cause.MISSING_KEY)) {
                 throw failure;
             }
             return true;
@@ -88,6 +89,7 @@ public record ArrivalEnds(Destination here) {
         if (here.store().accountLog().head(id).isPresent()) {
             here.owners().statuses().close(id);
         }
+        here.owners().guard().giveUpLostKey(id);
         if (!claim.intent().emailBlocks().isEmpty()) {
             removeWritten(claim);
         }

@@ -47,7 +47,7 @@ public record Destination(
                         ? users.deletion().findLive(deletion.get()).isPresent()
                         : earlier.isPresent() && users.names().search(id).isPresent();
         if (isLive) {
-            throw isHere();
+            throw isHere(id);
         }
         requireReplaceable(id, earlier, beginning.terms());
         if (beginning.isUnderHold()) {
@@ -94,14 +94,18 @@ public record Destination(
         Optional<DirectoryEntry> taken = accounts.directory().find(name);
         if (taken.isPresent()) {
             throw taken.get().account().equals(id)
-                    ? isHere()
+                    ? isHere(id)
                     : new MailException(
                             MailError.ALREADY_EXISTS, "Another account has the name " + name);
         }
         users.names().requireNoGroup(name);
     }
 
-    private static MailException isHere() {
-        return new MailException(MailError.ALREADY_EXISTS, "The account is here already");
+    private MailException isHere(AccountId id) {
+        String advice =
+                owners.guard().lacksKey(id)
+                        ? ", and lacks its data key. 'culver encryption recover-key' brings back all its mail; only if no backup has the key, run 'culver account delete' and unpack with --replace"
+                        : "";
+        return new MailException(MailError.ALREADY_EXISTS, "The account is here already" + advice);
     }
 }

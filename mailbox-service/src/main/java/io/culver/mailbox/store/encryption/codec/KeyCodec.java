@@ -43,7 +43,8 @@ public final class KeyCodec {
         var message =
                 KeysProto.DataKey.newBuilder()
                         .setUsedFrom(key.usedFrom().toEpochMilli())
-                        .setHasPlainData(key.hasPlainData());
+                        .setHasPlainData(key.hasPlainData())
+                        .setReplacesLost(key.replacesLost());
         new TreeMap<>(key.forms())
                 .forEach((master, form) -> message.putForms(master, OctetsCodec.encode(form)));
         key.unusedSince().ifPresent(it -> message.setUnusedSince(it.toEpochMilli()));
@@ -64,7 +65,8 @@ public final class KeyCodec {
                 forms,
                 Instant.ofEpochMilli(message.getUsedFrom()),
                 message.getHasPlainData(),
-                time(message.hasUnusedSince(), message.getUnusedSince()));
+                time(message.hasUnusedSince(), message.getUnusedSince()),
+                message.getReplacesLost());
     }
 
     private static Optional<Instant> time(boolean isPresent, long millis) {

@@ -1,0 +1,272 @@
+package io.culver.standalone.http;
+
+import static io.culver.standalone.http.MarkedAccount.NAME;
+import static io.culver.standalone.http.MarkedAccount.NEIGHBOUR;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.culver.accounts.store.Registry;
+import io.culver.mailbox.store.Encryption;
+import io.culver.model.AccountId;
+import io.culver.model.EmailId;
+import io.culver.standalone.erasure.ScannedRows;
+import io.culver.standalone.http.KeyedServer.Loss;
+import io.culver.storage.catalogue.Section;
+import io.culver.testkit.Eventually;
+import io.culver.testkit.imap.ImapClient;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** What still works while the data key of an account is lost, and what waits. */
+@Timeout(300)
+abstract class LostKeyContract {
+    static final String ADA = "ada@example.org";
+    static final String RECOVER = "culver encryption recover-key";
+
+    @TempDir Path folder;
+    KeyedServer server;
+
+    /** The settings of a store that no other test has used. */
+    abstract Map<String, Object> store();
+
+    @BeforeEach
+    void start() throws IOException {
+        server = new KeyedServer(folder, store());
+    }
+
+    @AfterEach
+    void stop() throws IOException {
+        server.close();
+    }
+
+    AccountId addWithMail(String name) throws IOException {
+        AccountId id = server.add(name);
+        assertEquals(2, server.deliver(name, "first"));
+        return id;
+    }
+
+    private AccountId addMarked() throws Exception {
+        try (var pushes = new PushService()) {
+            var _ = new MarkedAccount(server.api, pushes);
+        }
+        server.must("objects move");
+        server.must("search rebuild " + NAME);
+        return server.idOf(NAME);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void theLossIsNamedBeforeAnyCallFailsAndMailWaits(Loss loss) throws IOException {
+        AccountId ada = addWithMail(ADA);
+        var _ = addWithMail(NEIGHBOUR);
+        Registry.Row right = server.lose(ada, loss);
+
+        Eventually.eventually(() ->
+                server.api
+                                .server
+                                .meters()
+                                .find("culver_missing_encryption_key")
+                                .tag("key", "data key of account " + ada)
+                                .gauge()
+                        != null);
+        server.advance(Duration.ofHours(3));
+        server.fails("cluster check", ada.toString());
+        String status = server.fails("encryption status", ADA + ": its data key is missing");
+        assertTrue(status.contains("accounts with plain data: 0 of 2"), status);
+        assertFalse(status.contains("encryption enable"), status);
+        server.fails("encryption enable --safe-copy=" + server.keyFile, RECOVER);
+        assertTrue(server.fails("account verify --all", ADA).contains(NEIGHBOUR + ": "));
+        assertTrue(server.fails("search rebuild --all", ADA).contains(NEIGHBOUR + ": rebuilt"));
+        assertTrue(server.fails("account resync --all", ADA).contains(NEIGHBOUR + " anew"));
+        assertEquals(4, server.deliver(ADA, "deferred"));
+
+        server.putBack(ada, right);
+        assertEquals(2, server.deliver(ADA, "second"));
+        assertEquals(List.of("first", "second"), server.words(ADA));
+        server.must("encryption status");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aRunningNodeStoresItsCachedKeyAgain(Loss loss) throws IOException {
+        AccountId ada = addWithMail(ADA);
+        server.loseRow(ada, loss);
+        assertEquals(2, server.deliver(ADA, "second"));
+        server.node().rounds().stream()
+                .filter(it -> it.name().equals("master-keys"))
+                .forEach(it -> WholeAccountContract.runOnce(server.node(), it));
+
+        server.restart();
+        assertEquals(List.of("first", "second"), server.words(ADA));
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void anAccountWithAllFeaturesIsErasedWithoutItsKey(Loss loss) throws Exception {
+        AccountId id = addMarked();
+        server.lose(id, loss);
+        server.runRounds();
+        server.must("objects status");
+        server.must("account list");
+        try (ImapClient guest = server.api.imap(NEIGHBOUR)) {
+            assertTrue(guest.command("LIST \"\" *").status().startsWith("NO [UNAVAILABLE]"));
+            for (String it :
+                    List.of(
+                            "LIST \"\" INBOX",
+                            "CREATE Own",
+                            "SELECT INBOX",
+                            "STATUS Own (MESSAGES)",
+                            "NAMESPACE",
+                            "RENAME Own Mine",
+                            "SUBSCRIBE Mine",
+                            "DELETE Mine",
+                            "GETQUOTAROOT INBOX")) {
+                guest.command(it).orThrow();
+            }
+        }
+        assertEquals(2, server.deliver(NEIGHBOUR, "first"));
+        var guest = new JmapUser(server.api, NEIGHBOUR, "");
+        String own = guest.session().path("primaryAccounts").iterator().next().asString();
+        assertEquals(
+                1,
+                new JmapUser(server.api, NEIGHBOUR, own)
+                        .call("Email/query", "")
+                        .path("ids")
+                        .size());
+
+        switch (loss) {
+            case DELETED -> server.must("account delete --now " + NAME);
+            case DAMAGED -> {
+                server.must("account delete " + NAME);
+                server.must("site erase " + NAME);
+            }
+            case EXCHANGED -> {
+                server.must("account delete " + NAME);
+                server.fails("account undelete " + NAME, RECOVER);
+            }
+        }
+        try (ImapClient client = server.api.imap(NEIGHBOUR)) {
+            client.command("LIST \"\" *").orThrow();
+        }
+        server.must("domain remove " + MarkedAccount.DOMAIN);
+        server.purge(id);
+
+        server.must("encryption status");
+        assertEquals(Optional.empty(), server.core().mail().store().accountLog().head(id));
+        assertFalse(hasContents(id));
+        assertEquals(List.of(), server.core().mail().store().parcels().list(id, 0, 1));
+        server.advance(Duration.ofDays(92));
+        server.runRounds();
+        assertEquals(
+                List.of("data-key-XYZ"),
+                new ScannedRows(server.core()).usedBy(id).stream().map(Section::form).toList());
+    }
+
+    private boolean hasContents(AccountId id) {
+        var page =
+                server.core()
+                        .mail()
+                        .store()
+                        .messages()
+                        .get(id, LongStream.range(1, 100).mapToObj(EmailId::new).toList());
+        return !page.found().isEmpty() || !page.damaged().isEmpty();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aPackReplacesAnAccountWithoutItsKey(Loss loss) throws Exception {
+        AccountId id = addMarked();
+        server.must("sieve deactivate " + NAME);
+
+        assertEquals(2, server.deliver(NAME, "first"));
+        Path pack = folder.resolve("pack");
+        server.must("account pack " + NAME + " " + pack);
+        assertEquals(2, server.deliver(NAME, "lost"));
+        server.lose(id, loss);
+
+        server.fails("account unpack --replace " + pack, RECOVER);
+        assertEquals(4, server.deliver(NAME, "deferred"));
+        server.must("account delete " + (loss == Loss.DELETED ? "--now " : "") + NAME);
+        server.must("account unpack --replace " + pack);
+
+        server.restart();
+        assertEquals(2, server.deliver(NAME, "later"));
+        assertEquals(List.of("first", "later"), server.words(NAME));
+        for (String it :
+                List.of(
+                        "account verify --content ",
+                        "account show ",
+                        "account logins ",
+                        "account access-history ",
+                        "message undelivered ",
+                        "search rebuild ")) {
+            server.must(it + NAME);
+        }
+        server.must("task list");
+        server.must("objects move");
+        server.runRounds();
+        server.must("encryption status");
+    }
+
+    @Test
+    void aHoldKeepsTheMailUntilItsKeyIsBack() throws IOException {
+        AccountId ada = addWithMail(ADA);
+        Path pack = folder.resolve("pack");
+        server.must("account pack " + ADA + " " + pack);
+        server.must("hold add order " + ADA);
+        Registry.Row right = server.lose(ada, Loss.DELETED);
+
+        server.must("account delete --now " + ADA);
+        server.purge(ada);
+        server.fails("account unpack --replace " + pack, "cannot be replaced");
+        server.fails("encryption status", ADA + ": its data key is missing");
+        assertEquals(Optional.empty(), server.keyOf(ada));
+
+        server.putBack(ada, right);
+        assertTrue(
+                server.must("hold export order --output=" + folder.resolve("order.zip"))
+                        .contains("1 of 1 messages found"));
+    }
+
+    @Test
+    void aDeletedAccountReturnsWholeWithItsKey() throws IOException {
+        AccountId ada = addWithMail(ADA);
+        Registry.Row right = server.lose(ada, Loss.DAMAGED);
+        server.must("account delete " + ADA);
+        server.runRounds();
+
+        server.putBack(ada, right);
+        server.must("account undelete " + ADA);
+        assertEquals(List.of("first"), server.words(ADA));
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aNodeStartsWithoutTheKeyOfTheInstallation(Loss loss) throws Exception {
+        AccountId marked = addMarked();
+        var _ = addWithMail(ADA);
+        Registry.Row right = server.lose(Encryption.INSTALLATION, loss);
+
+        server.fails("encryption status", "missing: data key of the installation");
+        server.fails("encryption enable --safe-copy=" + server.keyFile, "is missing");
+        assertEquals(List.of("first"), server.words(ADA));
+        server.must("account delete --now " + NAME);
+
+        server.putBack(Encryption.INSTALLATION, right);
+        server.purge(marked);
+        server.must("encryption status");
+    }
+}
