@@ -227,7 +227,8 @@ public final class MailboxNode implements AutoCloseable {
                         settings.site(),
                         new StandbyTopic.Neighbours(access, events, tasks, transfers, past));
         holds = newHoldTopic(site);
-        var due = new DueEncryption(core, settings.allowsPlainStore(), sites::servesNoUsers);
+        var due =
+                new DueEncryption(site.plain(), settings.allowsPlainStore(), sites::servesNoUsers);
         var around =
                 new EncryptionTopic.Neighbours(
                         site::hasPlainStandby,

@@ -1,11 +1,12 @@
 package io.culver.node.admin.encryption;
 
 import io.culver.accounts.store.Registry;
-import io.culver.mailbox.MailboxService;
+import io.culver.mailbox.store.Store;
 import io.culver.mailbox.store.encryption.KeyRows;
 import io.culver.model.Octets;
 import io.culver.model.probe.SickNeighbour;
 import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
@@ -41,14 +42,16 @@ public final class DueEncryption {
      * @param allowsPlain whether the operator has declared that the store may be plain
      * @param isStandby must not block
      */
-    public DueEncryption(MailboxService core, boolean allowsPlain, BooleanSupplier isStandby) {
-        this.registry = core.accounts().store().registry();
-        this.hasKeys = core.mail().store().hasMasterKeys();
+    public DueEncryption(Store store, boolean allowsPlain, BooleanSupplier isStandby) {
+        this.registry = store.accounts().registry();
+        this.hasKeys = store.hasMasterKeys();
         this.allowsPlain = allowsPlain;
         this.isStandby = isStandby;
-        Gauge.builder("culver_encryption_due", this, it -> it.findings().size())
-                .register(core.node().meters());
         check(); // the first verdict knows it already
+    }
+
+    void register(MeterRegistry meters) {
+        Gauge.builder("culver_encryption_due", this, it -> it.findings().size()).register(meters);
     }
 
     /** Records that the store needs {@code encryption enable}. */

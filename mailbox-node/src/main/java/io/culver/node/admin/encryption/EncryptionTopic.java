@@ -74,6 +74,7 @@ public final class EncryptionTopic implements Topic {
     public EncryptionTopic(MailboxService core, Neighbours neighbours) {
         this.core = core;
         this.neighbours = neighbours;
+        neighbours.due().register(core.node().meters());
         MasterKeys masters =
                 core.mail()
                         .store()
