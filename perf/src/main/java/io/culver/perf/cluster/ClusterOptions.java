@@ -14,6 +14,7 @@ import java.util.stream.Stream;
  * The options of {@code perf/cluster}.
  *
  * @param time after which no row warms up any longer
+ * @param rounds the measured ones of each row
  * @param hasProxy whether statements are counted
  * @param delay of a round trip from the front end to the mailbox node, and from there to Cassandra
  * @param chunkLengths in KiB; this version runs once with each
@@ -22,6 +23,8 @@ record ClusterOptions(
         List<Row> rows,
         boolean isQuick,
         Duration time,
+        int rounds,
+        int messages,
         int replicas,
         Optional<Path> mail,
         Optional<Path> checkout,
@@ -31,18 +34,25 @@ record ClusterOptions(
         Duration delay,
         List<Integer> chunkLengths) {
     static final String USAGE =
-            "perf/cluster [--quick] [--only ROW,…] [--minutes N] [--mail MBOX] [--checkout DIR]"
+            "perf/cluster [--quick] [--only ROW,…] [--minutes N] [--rounds N] [--mail MBOX]"
+                    + " [--messages N] [--checkout DIR]"
                     + " [--james] [--encrypted] [--replicas N] [--chunk-length KIB,…]"
                     + " [--no-proxy] [--delay MS]";
 
     /** About when the row {@code late-poll} is due. */
     private static final int MINUTES = 18;
 
+    private static final int ROUNDS = 3;
+    private static final int MESSAGES = 2_000;
+
     ClusterOptions {
         rows = List.copyOf(rows);
         chunkLengths = List.copyOf(chunkLengths);
         if (delay.isPositive() && (hasJames || !hasProxy)) {
             throw new IllegalArgumentException("--delay needs the proxy, and is only for Culver");
+        }
+        if (messages < MESSAGES || messages % ImapUsers.ENVELOPES != 0) {
+            throw new IllegalArgumentException("--messages takes whole thousands from 2000 on");
         }
         if (hasJames && replicas > 1) {
             throw new IllegalArgumentException("James is measured with one replica only");
@@ -63,6 +73,8 @@ record ClusterOptions(
         boolean hasJames = false;
         boolean hasEncrypted = false;
         int minutes = MINUTES;
+        int rounds = ROUNDS;
+        int messages = MESSAGES;
         int replicas = 1;
         boolean hasProxy = true;
         int delay = 0;
@@ -80,6 +92,8 @@ record ClusterOptions(
                 case "--delay" -> delay = whole(option, value(option, rest), 100);
                 case "--only" -> values(option, rest).map(Row::parse).forEach(only::add);
                 case "--minutes" -> minutes = whole(option, value(option, rest), 600);
+                case "--rounds" -> rounds = whole(option, value(option, rest), 25);
+                case "--messages" -> messages = whole(option, value(option, rest), 10_000);
                 case "--replicas" -> replicas = whole(option, value(option, rest), 5);
                 case "--mail" -> mail = Optional.of(having(value(option, rest), ""));
                 case "--checkout" -> checkout = Optional.of(having(value(option, rest), "culver"));
@@ -96,6 +110,8 @@ record ClusterOptions(
                 only.isEmpty() ? usual(isQuick) : List.copyOf(only),
                 isQuick,
                 Duration.ofMinutes(isQuick ? 0 : minutes),
+                rounds,
+                messages,
                 replicas,
                 mail,
                 checkout,

@@ -44,7 +44,7 @@ public final class ClusterProgram {
             throws IOException, InterruptedException {
         Instant begin = Instant.now();
         ClusterOptions options = ClusterOptions.parse(given);
-        var corpus = new Corpus(options.mail());
+        var corpus = new Corpus(options.mail(), options.messages());
         String command = command(given);
         var results = new Results();
         Machine.setting(command).forEach(results::note);
@@ -83,7 +83,8 @@ public final class ClusterProgram {
         return "- "
                 + String.join("\n- ", results.notes())
                 + "\n"
-                + ResultTables.of(results, List.of(Row.values()));
+                + ResultTables.of(results, List.of(Row.values()))
+                + ResultTables.encryption(results);
     }
 
     private static String usage() {

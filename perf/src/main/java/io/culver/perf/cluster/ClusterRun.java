@@ -42,7 +42,7 @@ final class ClusterRun implements AutoCloseable {
         if (options.hasEncrypted()) {
             CulverSite site = newSite(home, directory);
             site.encryptAtRest();
-            start(Results.OURS + ", encrypted", site, OptionalInt.empty());
+            start(Results.ENCRYPTED, site, OptionalInt.empty());
         }
         if (options.checkout().isPresent()) {
             startCulver("Culver before", options.checkout().get(), directory, OptionalInt.empty());

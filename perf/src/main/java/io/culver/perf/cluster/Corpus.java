@@ -28,34 +28,35 @@ import java.util.stream.Collectors;
 
 /** The mail of a run. No message is repeated, as copies would compress too well. */
 final class Corpus {
-    static final int MESSAGES = 2_000;
-
     private static final Pattern WORD = Pattern.compile("(?<= )[a-z]{6,10}(?= )");
     private static final Pattern FROM = Pattern.compile("(?md)^>*From ");
 
     /** Each character is an octet. */
     private final List<String> messages = new ArrayList<>();
 
+    private final int size;
+
     /** Takes the first messages of a file, or generates them. */
-    Corpus(Optional<Path> mbox) throws IOException {
+    Corpus(Optional<Path> mbox, int size) throws IOException {
+        this.size = size;
         if (mbox.isPresent()) {
             MailSource.of(mbox.get(), Clock.systemUTC()).read(new Collector());
         } else {
             var generator = new MailGenerator(new Random(1));
-            while (messages.size() < MESSAGES) {
+            while (messages.size() < size) {
                 messages.add(new String(MailMixture.chosen().next(generator).octets(), ISO_8859_1));
             }
         }
-        if (messages.size() < MESSAGES) {
+        if (messages.size() < size) {
             throw new IllegalArgumentException(
-                    "--mail needs " + MESSAGES + " messages, but the file has " + messages.size());
+                    "--mail needs " + size + " messages, but the file has " + messages.size());
         }
     }
 
     /** A message for each number. Repeated ones differ in a field, so none looks like a retry. */
     byte[] message(int number) {
-        String copy = number < MESSAGES ? "" : "X-Copy: " + number / MESSAGES + "\r\n";
-        return (copy + messages.get(number % MESSAGES)).getBytes(ISO_8859_1);
+        String copy = number < size ? "" : "X-Copy: " + number / size + "\r\n";
+        return (copy + messages.get(number % size)).getBytes(ISO_8859_1);
     }
 
     double meanOctets() {
@@ -94,7 +95,7 @@ final class Corpus {
 
         @Override
         public void message(FoundMessage message) {
-            if (messages.size() < MESSAGES) {
+            if (messages.size() < size) {
                 messages.add(new String(message.octets().toArray(), ISO_8859_1));
             }
         }

@@ -183,7 +183,7 @@ final class CulverSite implements AutoCloseable {
                         }
                     });
             var places = operations.run(new ShowObjects(names, false)).mail();
-            if (places.getLast().messages() != Corpus.MESSAGES) {
+            if (places.getLast().messages() != bench.options().messages()) {
                 throw new IllegalStateException("not all mail has moved: " + places);
             }
         }

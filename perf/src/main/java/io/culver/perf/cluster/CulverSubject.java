@@ -35,7 +35,7 @@ final class CulverSubject implements Subject {
     private static final List<String> LARGE = ImapUsers.names("large", 40);
 
     /** The accounts of rows that use each only once last for a warm-up and the measured rounds. */
-    private static final int SINGLE_USES = 1 + Rounds.MEASURED;
+    private final int singleUses;
 
     private final String name;
     private final CulverSite culver;
@@ -50,8 +50,9 @@ final class CulverSubject implements Subject {
         this.name = name;
         this.culver = culver;
         options = bench.options();
+        singleUses = 1 + options.rounds();
         users = new ImapUsers(culver.imap(), bench.corpus());
-        phones = ImapUsers.names("phone", SINGLE_USES * options.size(100));
+        phones = ImapUsers.names("phone", singleUses * options.size(100));
         readers = ImapUsers.names("reader", options.isQuick() ? 1 : 4);
         culver.add(ACTIVE);
         ACTIVE.forEach(it -> users.fill(it, 1));
@@ -89,9 +90,9 @@ final class CulverSubject implements Subject {
                             Work.repeat(
                                     CLIENTS,
                                     CLIENTS,
-                                    (_, _) -> users.fill(NEW, Corpus.MESSAGES / CLIENTS)));
+                                    (_, _) -> users.fill(NEW, options.messages() / CLIENTS)));
         }
-        return culver.compacted().minus(before).times(1.0 / Corpus.MESSAGES);
+        return culver.compacted().minus(before).times(1.0 / options.messages());
     }
 
     /** Lets the phones of {@link Row#LATE_POLL} log in, and see their one message. */
@@ -120,14 +121,14 @@ final class CulverSubject implements Subject {
             case FETCH -> downloads();
             case SYNC -> {
                 makeReaders();
-                yield users.syncs(readers, Corpus.MESSAGES);
+                yield users.syncs(readers, options.messages());
             }
             case INDEXING -> {
                 makeReaders();
                 yield new Work(1, (_, _) -> index(readers.getLast()))
                         .inRoundsOf(1)
                         .warmAfter(REBUILDS_UNTIL_OPTIMIZED)
-                        .ofItems(Corpus.MESSAGES);
+                        .ofItems(options.messages());
             }
             case ENVELOPES -> {
                 makeReaders();
@@ -143,7 +144,7 @@ final class CulverSubject implements Subject {
                 yield users.searches(readers.getLast());
             }
             case FIRST_POLL -> {
-                List<String> unused = ImapUsers.names("unused", SINGLE_USES * options.size(40));
+                List<String> unused = ImapUsers.names("unused", singleUses * options.size(40));
                 culver.add(unused);
                 yield singlePolls(unused);
             }
@@ -251,16 +252,17 @@ final class CulverSubject implements Subject {
 
     private Work downloads() throws IOException, InterruptedException {
         makeReaders();
-        int round = options.size(1_000);
-        return users.downloads(readers, Corpus.MESSAGES)
+        // Three in eight messages stay unread until they are measured.
+        int round = options.size(3 * options.messages() / 2 / options.rounds());
+        return users.downloads(readers, options.messages())
                 .inRoundsOf(round)
-                .warmingUpWithFirst(readers.size() * Corpus.MESSAGES - Rounds.MEASURED * round);
+                .warmingUpWithFirst(readers.size() * options.messages() - options.rounds() * round);
     }
 
     private Work envelopes(String account) {
-        return users.envelopes(account, Corpus.MESSAGES)
+        return users.envelopes(account, options.messages())
                 .inRoundsOf(options.size(60))
-                .limitedTo(Corpus.MESSAGES - ImapUsers.ENVELOPES);
+                .limitedTo(options.messages() - ImapUsers.ENVELOPES);
     }
 
     private Work latePolls() throws InterruptedException {
@@ -271,7 +273,7 @@ final class CulverSubject implements Subject {
 
     private Work singlePolls(List<String> accounts) {
         return new Work(FEW_CLIENTS, (_, it) -> users.poll(accounts.get(it)))
-                .inRoundsOf(accounts.size() / SINGLE_USES)
+                .inRoundsOf(accounts.size() / singleUses)
                 .limitedTo(accounts.size());
     }
 

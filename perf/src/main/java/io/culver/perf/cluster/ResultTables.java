@@ -59,6 +59,25 @@ final class ResultTables {
                 + table("Counts and octets", String.join(" | ", COUNTS), tables.counts);
     }
 
+    /** Empty unless an encrypted store was measured beside a plain one. */
+    static String encryption(Results results) {
+        List<String> lines = new ArrayList<>();
+        for (Row row : Row.values()) {
+            Figures plain = results.of(row).get(Results.OURS);
+            Figures encrypted = results.of(row).get(Results.ENCRYPTED);
+            if (!row.isDisk() && plain != null && encrypted != null) {
+                double ratio = encrypted.of(Figures.ALL) / plain.of(Figures.ALL);
+                lines.add(
+                        line(
+                                row.title(),
+                                Results.ENCRYPTED,
+                                String.format(Locale.ROOT, "%.2f", ratio),
+                                plain.isSettled() && encrypted.isSettled() ? "yes" : "no"));
+            }
+        }
+        return table("Processor time", "encrypted ÷ plain | both settled", lines);
+    }
+
     private void addDisk(Row row, Map<String, Figures> servers) {
         Set<String> grown = new TreeSet<>();
         for (Figures it : servers.values()) {

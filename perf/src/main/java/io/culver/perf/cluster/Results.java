@@ -15,6 +15,7 @@ import java.util.StringJoiner;
  */
 final class Results {
     static final String OURS = "Culver";
+    static final String ENCRYPTED = OURS + ", encrypted";
     static final String MESSAGE_SIZE = "Mean size of a message";
 
     private static final String NOTE = "# ";

@@ -12,8 +12,6 @@ import java.util.Map;
 
 /** Measures one row. The servers take turns, in the opposite order in every second round. */
 final class Rounds implements AutoCloseable {
-    static final int MEASURED = 3;
-
     /** For what a server does after its response, such as a checkpoint or a login's history. */
     private static final Duration AFTERMATH = Duration.ofMillis(150);
 
@@ -23,6 +21,7 @@ final class Rounds implements AutoCloseable {
 
     private static final Duration UNTIL_REST = Duration.ofMinutes(30);
 
+    private final int measured;
     private final Ring ring;
     private final Duration length;
     private final List<Entrant> entrants = new ArrayList<>();
@@ -31,6 +30,7 @@ final class Rounds implements AutoCloseable {
             Subject subject, Work work, List<Figures> idleCores, List<Figures> rounds) {}
 
     Rounds(Bench bench) {
+        measured = bench.options().rounds();
         ring = bench.ring();
         length = Duration.ofMillis(bench.options().isQuick() ? 500 : 2_000);
     }
@@ -47,10 +47,10 @@ final class Rounds implements AutoCloseable {
     Map<String, Figures> measure(Instant end) throws IOException, InterruptedException {
         warmUp(end);
         entrants.forEach(it -> it.work.endWarmUp());
-        for (int i = 0; i < MEASURED; i++) {
+        for (int i = 0; i < measured; i++) {
             idle();
         }
-        for (int i = 0; i < MEASURED; i++) {
+        for (int i = 0; i < measured; i++) {
             for (Entrant it : i % 2 == 0 ? entrants : entrants.reversed()) {
                 it.rounds.add(round(it));
             }
@@ -92,9 +92,9 @@ final class Rounds implements AutoCloseable {
             boolean hasSupply = true;
             for (Entrant it : entrants) {
                 isSettled &= round(it).isSettled() && it.work.isWarm();
-                hasSupply &= it.work.lastsFor(1 + MEASURED);
+                hasSupply &= it.work.lastsFor(1 + measured);
             }
-            Duration rest = Duration.between(begin, Instant.now()).multipliedBy(1L + MEASURED);
+            Duration rest = Duration.between(begin, Instant.now()).multipliedBy(1L + measured);
             boolean isEnough = isSettled || Instant.now().plus(rest).isAfter(end);
             while (!hasSupply && hasUpkeepWithin(rest)) {
                 Thread.sleep(length);

@@ -93,6 +93,24 @@ class ClusterCostsTest {
     }
 
     @Test
+    void theCostOfEncryptionIsARatioToThePlainStore() {
+        var results = new Results();
+        results.add(Row.DELIVERY, Results.OURS, all(2));
+        results.add(Row.SEARCH, Results.OURS, all(4));
+        assertEquals("", ResultTables.encryption(results));
+        results.add(Row.SEARCH, Results.ENCRYPTED, all(5).plus(Figures.COMPILERS, 1));
+
+        assertEquals(
+                """
+
+                | Processor time | server | encrypted ÷ plain | both settled |
+                |---|---|--:|--:|
+                | SEARCH TEXT | Culver, encrypted | 1.25 | no |
+                """,
+                ResultTables.encryption(results));
+    }
+
+    @Test
     void roundsUseEachNumberOnceAndKnowTheirSupply() throws Exception {
         Set<Integer> used = ConcurrentHashMap.newKeySet();
         Work work = new Work(3, (_, it) -> assertTrue(used.add(it))).inRoundsOf(10).limitedTo(40);
@@ -122,6 +140,8 @@ class ClusterCostsTest {
                         "--james --replicas 3",
                         "--chunk-length 16,48",
                         "--minutes 0",
+                        "--rounds 0",
+                        "--messages 2500",
                         "--delay 2 --no-proxy",
                         "--mail",
                         "--checkout no-such-folder")) {
