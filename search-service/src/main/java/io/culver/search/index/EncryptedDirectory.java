@@ -113,7 +113,7 @@ final class EncryptedDirectory extends FilterDirectory {
         IOUtils.deleteFilesIgnoringExceptions(in, CONVERTED);
         try {
             for (String name : in.listAll()) {
-                if (in.fileLength(name) > 0 && !isEncrypted(name)) {
+                if (FileHeader.hasContent(path.resolve(name)) && !isEncrypted(name)) {
                     copyFrom(in, name, CONVERTED, IOContext.DEFAULT);
                     in.sync(List.of(CONVERTED));
                     in.rename(CONVERTED, name);

@@ -6,6 +6,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -44,7 +45,7 @@ record FileHeader(long keyId, long saltHigh, long saltLow) {
         for (String name : names) {
             try {
                 Path file = directory.resolve(name);
-                if (Files.size(file) > 0) {
+                if (hasContent(file)) {
                     headers.add(read(file));
                 }
             } catch (NoSuchFileException _) {
@@ -52,6 +53,12 @@ record FileHeader(long keyId, long saltHigh, long saltLow) {
             }
         }
         return headers;
+    }
+
+    /** False for Lucene's lock, and for a directory that some other program has made. */
+    static boolean hasContent(Path file) throws IOException {
+        BasicFileAttributes found = Files.readAttributes(file, BasicFileAttributes.class);
+        return found.isRegularFile() && found.size() > 0;
     }
 
     /** The id of the key of a directory's files; absent if all are plain. */

@@ -213,13 +213,14 @@ class EncryptedDirectoryTest {
         byte[] done = write(files, "a", 3000);
         byte[] plain = write(disk, "b", 3000);
         write(files, "converted", 100);
+        Files.createDirectory(folder.resolve("foreign"));
         assertArrayEquals(plain, read("b"));
         assertEquals(3000, files.fileLength("b"));
         assertTrue(FileHeader.ofFiles(folder).contains(Optional.empty()));
 
         files.encryptPlainFiles();
         assertFalse(FileHeader.ofFiles(folder).contains(Optional.empty()));
-        assertArrayEquals(new String[] {"a", "b"}, files.listAll());
+        assertArrayEquals(new String[] {"a", "b", "foreign"}, files.listAll());
         assertArrayEquals(done, read("a"));
         assertArrayEquals(plain, read("b"));
     }
