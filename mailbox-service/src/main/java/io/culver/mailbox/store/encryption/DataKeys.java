@@ -172,7 +172,7 @@ final class DataKeys implements Encryption {
         return absent;
     }
 
-    private void requireNoneLost(AccountId account) {
+    void requireNoneLost(AccountId account) {
         // The second read finds a key that was added after the caller's.
         if (logs.isEncrypted(account) && find(account).isEmpty()) {
             throw lost(account, _ -> true);
@@ -182,6 +182,11 @@ final class DataKeys implements Encryption {
     /** Absent only if the account has been erased and shredded. */
     Optional<SealingKey> forReading(AccountId account) {
         return open(account, Optional::of);
+    }
+
+    /** The same, but fails if the account's log needs another key. */
+    Optional<SealingKey> proven(AccountId account) {
+        return open(account, key -> Optional.of(key).filter(it -> !logs.contradicts(account, it)));
     }
 
     /**

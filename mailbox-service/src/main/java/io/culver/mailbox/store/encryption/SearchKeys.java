@@ -1,11 +1,7 @@
 package io.culver.mailbox.store.encryption;
 
-import io.culver.mailbox.store.Head;
 import io.culver.mailbox.store.Store;
 import io.culver.model.AccountId;
-import io.culver.model.MailError;
-import io.culver.model.MailException;
-import io.culver.model.ModSeq;
 import io.culver.model.Octets;
 import io.culver.model.Release;
 import io.culver.storage.codec.SealingKey;
@@ -75,36 +71,17 @@ public final class SearchKeys {
         DataKeys keys = layer.get();
         if (used.isEmpty()) {
             return isEncrypted() && keys.forWriting(account).isPresent()
-                    ? proven(keys, account)
+                    ? keys.proven(account).map(Key::of)
                     : Optional.empty();
         }
         if (!isEncrypted() && keys.chain().isEmpty() && keys.forWriting(account).isEmpty()) {
-            readEnd(account); // as after the restore of a backup from before the encryption
+            // A backup from before the encryption was restored, unless all keys are lost.
+            keys.requireNoneLost(account);
             return Optional.empty();
         }
         return keys.forReading(account)
                 .map(Key::of)
                 .filter(it -> it.id == used.get())
-                .or(() -> proven(keys, account).filter(_ -> isEncrypted()));
-    }
-
-    private Optional<Key> proven(DataKeys keys, AccountId account) {
-        readEnd(account);
-        return keys.forReading(account).map(Key::of);
-    }
-
-    /** Fails unless the account's key decrypts its last entry and its checkpoint. */
-    private void readEnd(AccountId account) {
-        Optional<Head> head = store.accountLog().head(account);
-        try {
-            head.filter(it -> it.seq().isAfter(it.floor()))
-                    .ifPresent(it ->
-                            store.accountLog()
-                                    .entries(account, new ModSeq(it.seq().value() - 1), 1));
-            head.flatMap(Head::checkpoint)
-                    .ifPresent(it -> store.snapshots().get(account, it.root()));
-        } catch (MailException failure) {
-            failure.rethrowUnless(MailError.CORRUPTION, MailError.NO_SUCH_ACCOUNT);
-        }
+                .or(() -> keys.proven(account).map(Key::of).filter(_ -> isEncrypted()));
     }
 }
