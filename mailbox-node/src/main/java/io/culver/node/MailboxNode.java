@@ -234,6 +234,7 @@ public final class MailboxNode implements AutoCloseable {
                         site::hasPlainStandby,
                         this::openMatters,
                         () -> Stream.concat(tasks.sections(), files.files().sections()),
+                        process.search(),
                         due);
         encryption = new EncryptionTopic(core, around);
         takeOver = new TakeOverTopic(core, access, events, encryption::laterRotation);

@@ -19,6 +19,7 @@ import io.culver.node.frame.api.Commands;
 import io.culver.node.frame.api.PassingSection;
 import io.culver.node.frame.api.Repetition;
 import io.culver.node.frame.api.Topic;
+import io.culver.proto.routing.Nodes;
 import io.culver.storage.Disk;
 import io.culver.storage.codec.MasterKeys;
 import io.micrometer.core.instrument.MultiGauge;
@@ -62,6 +63,7 @@ public final class EncryptionTopic implements Topic {
             BooleanSupplier hasPlainStandby,
             Supplier<List<String>> openMatters,
             Supplier<Stream<PassingSection>> passing,
+            Nodes search,
             DueEncryption due) {}
 
     private final MailboxService core;

@@ -4,6 +4,8 @@ import io.culver.accounts.store.DirectoryEntry;
 import io.culver.mailbox.store.DataKey;
 import io.culver.mailbox.store.Encryption;
 import io.culver.mailbox.store.KeyChain;
+import io.culver.node.admin.upkeep.grpc.PlainIndexCount;
+import io.culver.node.admin.upkeep.grpc.SearchUpkeep;
 import io.culver.node.frame.api.Argument;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
@@ -59,6 +61,7 @@ public record ShowEncryption(
      * @param plain the accounts that have plain data
      * @param notes about such accounts and those without their keys, each reported once
      * @param keyless the accounts whose data keys are missing
+     * @param indexes absent in a summary, and in a plain store
      */
     public record EncryptionStatus(
             boolean isDone,
@@ -66,11 +69,23 @@ public record ShowEncryption(
             long accounts,
             long plain,
             List<AccountNote> notes,
-            Optional<Long> keyless) {
+            Optional<Long> keyless,
+            Optional<PlainIndexCount> indexes) {
         private static EncryptionStatus of(
                 boolean isDone, MasterKeyState keys, long accounts, long plain, long keyless) {
             return new EncryptionStatus(
-                    isDone, keys, accounts, plain, List.of(), Optional.of(keyless));
+                    isDone,
+                    keys,
+                    accounts,
+                    plain,
+                    List.of(),
+                    Optional.of(keyless),
+                    Optional.empty());
+        }
+
+        private EncryptionStatus with(PlainIndexCount count) {
+            return new EncryptionStatus(
+                    isDone, keys, accounts, plain, notes, keyless, Optional.of(count));
         }
 
         private EncryptionStatus plus(List<Optional<Finding>> batch) {
@@ -82,7 +97,8 @@ public record ShowEncryption(
                     accounts + batch.size(),
                     plain + found.size() - lacking,
                     found.stream().map(Finding::note).toList(),
-                    keyless.map(it -> it + lacking));
+                    keyless.map(it -> it + lacking),
+                    indexes);
         }
     }
 
@@ -115,12 +131,16 @@ public record ShowEncryption(
         }
         EncryptionStatus all = sums.get();
         // Anew, with the keys that the walk has found missing.
-        return EncryptionStatus.of(
-                true,
-                summary ? all.keys : keys(topic),
-                all.accounts,
-                all.plain,
-                all.keyless.orElse(0L));
+        var done =
+                EncryptionStatus.of(
+                        true,
+                        summary ? all.keys : keys(topic),
+                        all.accounts,
+                        all.plain,
+                        all.keyless.orElse(0L));
+        return summary || done.keys.active.isEmpty()
+                ? done
+                : done.with(new SearchUpkeep(topic.neighbours().search()).countPlain());
     }
 
     private static MasterKeyState keys(EncryptionTopic topic) {
@@ -171,6 +191,7 @@ public record ShowEncryption(
         if (keys.active.isPresent() && !summary) {
             out.line("accounts with plain data: %s of %s", result.plain, result.accounts);
         }
+        result.indexes.ifPresent(it -> it.print(out));
         result.keyless
                 .filter(it -> it > 0)
                 .ifPresent(it -> out.failure("accounts without their data keys: " + it));

@@ -6,14 +6,18 @@ import io.culver.proto.GrpcErrors;
 import io.culver.proto.IdCodec;
 import io.culver.proto.Responses;
 import io.culver.proto.routing.Nodes;
+import io.culver.proto.search.v1.CountPlainRequest;
 import io.culver.proto.search.v1.InspectRequest;
 import io.culver.proto.search.v1.InspectResponse;
 import io.culver.proto.search.v1.RebuildRequest;
 import io.culver.proto.search.v1.UpkeepGrpc;
 import io.culver.proto.search.v1.VerifyRequest;
 import io.grpc.StatusRuntimeException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
@@ -111,6 +115,25 @@ public final class SearchUpkeep {
                         differences.accept(it.getDifference());
                     }
                 });
+    }
+
+    /** Asks each search node. */
+    public PlainIndexCount countPlain() {
+        Set<String> nodes = new TreeSet<>(search.ring().all());
+        List<String> silent = new ArrayList<>();
+        long count = 0;
+        for (String node : nodes) {
+            try {
+                count +=
+                        UpkeepGrpc.newBlockingStub(search.at(node))
+                                .withDeadlineAfter(TextSearchLimits.SEARCH_TIMEOUT)
+                                .countPlain(CountPlainRequest.getDefaultInstance())
+                                .getIndexes();
+            } catch (StatusRuntimeException _) {
+                silent.add(node);
+            }
+        }
+        return new PlainIndexCount(count, nodes.size() - silent.size(), silent);
     }
 
     private InspectResponse inspect(AccountId account) {
