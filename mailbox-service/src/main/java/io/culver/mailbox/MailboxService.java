@@ -243,7 +243,7 @@ public final class MailboxService implements AutoCloseable {
             rounds.start(
                     new DirectoryReview(
                                     accounts.standings(),
-                                    accounts.recipients().holders(),
+                                    accounts.recipients().holders()::note,
                                     copy::isHeld)
                             .round());
         }

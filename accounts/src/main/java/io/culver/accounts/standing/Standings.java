@@ -49,6 +49,16 @@ public record Standings(
         return leavers.hasDirectory();
     }
 
+    /** Whether it decides about this one. */
+    public boolean followDirectory(DirectoryEntry user) {
+        return leavers.concerns(user);
+    }
+
+    /** Whether the LDAP directory decides about the account, and has just failed to respond. */
+    public boolean lackAnswerOn(DirectoryEntry user) {
+        return !user.isDisabled() && followDirectory(user) && leavers.isAway();
+    }
+
     /** Whether a master user may open the account, which does not depend on its own user. */
     public boolean isOpen(DirectoryEntry user) {
         return decide(user, _ -> false) == Standing.GOOD;

@@ -1,6 +1,5 @@
 package io.culver.mailbox.standing;
 
-import io.culver.accounts.directory.EntryHolders;
 import io.culver.accounts.standing.Standings;
 import io.culver.accounts.store.DirectoryEntry;
 import io.culver.accounts.store.DirectorySlice;
@@ -14,9 +13,11 @@ import java.util.function.Consumer;
 /**
  * Asks the LDAP directory about this node's share of the accounts. So a user who does not log in is
  * linked, and leaves their groups and distribution lists, too.
+ *
+ * @param noteHolder lets the user's entry in the directory find the account
  */
 public record DirectoryReview(
-        Standings standings, EntryHolders holders, BooleanSupplier isStandby) {
+        Standings standings, Consumer<DirectoryEntry> noteHolder, BooleanSupplier isStandby) {
     private static final Duration PERIOD = Duration.ofMinutes(5);
 
     /** So that a node sends at most 50 searches a second. */
@@ -38,9 +39,9 @@ public record DirectoryReview(
     }
 
     private void review(DirectoryEntry user, Pass pass) {
-        if (standings.leavers().concerns(user)) {
+        if (standings.followDirectory(user)) {
             var _ = standings.of(user);
-            holders.note(user);
+            noteHolder.accept(user);
             pass.pause(BETWEEN_ACCOUNTS);
         }
     }

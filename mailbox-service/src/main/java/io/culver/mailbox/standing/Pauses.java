@@ -86,9 +86,7 @@ public final class Pauses {
 
     /** Whether LDAP decides about this account, and has just failed to respond. */
     public boolean lacksAnswerOn(DirectoryEntry user) {
-        return !user.isDisabled()
-                && standings.leavers().concerns(user)
-                && standings.leavers().isAway();
+        return standings.lackAnswerOn(user);
     }
 
     /** For the calls of guests: usually reads nothing. */
