@@ -7,11 +7,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.culver.accounts.store.Registry;
 import io.culver.mailbox.store.CoreSections;
+import io.culver.mailbox.store.Store;
+import io.culver.mailbox.store.embedded.EmbeddedStore;
 import io.culver.model.AccountId;
 import io.culver.model.Octets;
 import io.culver.model.Release;
 import io.culver.standalone.erasure.Traces;
+import io.culver.storage.embedded.EmbeddedConfig;
 import io.culver.testkit.Eventually;
 import io.culver.testkit.imap.ImapClient;
 import java.io.IOException;
@@ -151,8 +155,14 @@ class EncryptedPeopleTest {
             AccountId ada = addPerson(site, "u1", "Ada Smith");
             var _ = addPerson(site, "u2", "Bob Smith");
             site.must("account app-password add u1 phone");
-            assertTrue(site.registry().delete(keyOf(site, ada).orElseThrow()));
-            site.restart(masters.settings(true));
+            Registry.Row key = keyOf(site, ada).orElseThrow();
+            // A running node would store its cached key again.
+            site.restartAfter(() -> {
+                try (Store store =
+                        EmbeddedStore.open(EmbeddedConfig.in(site.data().resolve("store")))) {
+                    assertTrue(store.accounts().registry().delete(key));
+                }
+            });
 
             assertEquals("u1\nu2", find(site, "smith"));
             assertEquals("u1", find(site, "smith ada"));

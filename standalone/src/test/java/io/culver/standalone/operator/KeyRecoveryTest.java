@@ -30,6 +30,7 @@ import io.culver.storage.codec.MasterKeys;
 import io.culver.storage.codec.SealingKeys;
 import io.culver.storage.embedded.EmbeddedConfig;
 import io.culver.testkit.EarlierVersion;
+import io.culver.testkit.Eventually;
 import io.culver.testkit.proof.Proof;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -314,6 +315,7 @@ class KeyRecoveryTest {
             Stream.of("live", "erased", "lately", "returned")
                     .forEach(it -> ids.put(it, add(site, it)));
             site.must("export --account=live --background");
+            Stream.of("live", "erased").forEach(it -> site.must("account person " + it + " Smith"));
             Path old = backUp(site, "old");
             Path pack = folder.resolve("pack");
             site.must("account pack returned " + pack);
@@ -347,6 +349,7 @@ class KeyRecoveryTest {
                 assertEquals(
                         Set.of(fingerprint(3)), forms(site, Objects.requireNonNull(ids.get(name))));
             }
+            Eventually.eventually(() -> site.must("account find smith").equals("live"));
             assertTrue(deliver(site, "erased", "waits").startsWith("4"));
             site.must("task list");
 
