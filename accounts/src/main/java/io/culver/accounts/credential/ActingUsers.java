@@ -35,7 +35,7 @@ public final class ActingUsers {
         onRevocation.accept(account, ActsForOthers.ID);
     }
 
-    /** Also while the account's data key is missing, as it is shown and deleted then, too. */
+    /** Also while the account's data key is missing, as administrators can delete it then. */
     public boolean contains(AccountId account) {
         return Cause.MISSING_KEY
                 .otherwise(() -> Optional.of(isStored(account)), Optional.<Boolean>empty())

@@ -154,7 +154,7 @@ class EncryptedPeopleTest {
                 Site standby = open("b")) {
             AccountId ada = addPerson(site, "u1", "Ada Smith");
             var _ = addPerson(site, "u2", "Bob Smith");
-            site.must("account app-password add u1 phone");
+            site.must("account acts-for-others u1 on");
             Registry.Row key = keyOf(site, ada).orElseThrow();
             // A running node would store its cached key again.
             site.restartAfter(() -> {
@@ -168,7 +168,7 @@ class EncryptedPeopleTest {
             assertEquals("u1", find(site, "smith ada"));
             assertEquals("u2", find(site, "smith bob"));
             assertSays("u2", site.must("account list --usage"));
-            assertSays("u1", site.must("account show u1"));
+            assertTrue(site.rows().core().accounts().actingUsers().contains(ada));
             Site.Ended logins = site.run("account logins u1");
             assertNotEquals(0, logins.exit());
             assertSays("A key for stored mail is missing", logins.output());
