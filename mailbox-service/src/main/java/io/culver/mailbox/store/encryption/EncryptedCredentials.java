@@ -16,7 +16,7 @@ import java.util.function.BooleanSupplier;
  */
 record EncryptedCredentials(CredentialStore stored, StoreCipher cipher, BooleanSupplier isFinalized)
         implements CredentialStore {
-    private static Place place(AccountId account, StoredCredential credential) {
+    static Place place(AccountId account, StoredCredential credential) {
         byte[] address = (account + "/" + credential.id()).getBytes(StandardCharsets.US_ASCII);
         return new Place(Place.Kind.CREDENTIAL, account, Octets.wrap(address));
     }

@@ -19,7 +19,7 @@ import java.util.function.BooleanSupplier;
  */
 record EncryptedLogins(LoginHistories stored, StoreCipher cipher, BooleanSupplier isFinalized)
         implements LoginHistories {
-    private static Place place(AccountId account) {
+    static Place place(AccountId account) {
         UUID id = account.value();
         return Place.of(
                 Place.Kind.LOGINS,

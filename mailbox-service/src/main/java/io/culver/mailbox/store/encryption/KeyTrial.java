@@ -3,10 +3,12 @@ package io.culver.mailbox.store.encryption;
 import io.culver.accounts.store.AccountStore;
 import io.culver.accounts.store.DirectorySlice;
 import io.culver.accounts.store.Registry;
+import io.culver.accounts.store.StoredCredential;
 import io.culver.mailbox.domain.Checkpoint;
 import io.culver.mailbox.domain.ObjectId;
 import io.culver.mailbox.store.Encryption;
 import io.culver.mailbox.store.Head;
+import io.culver.mailbox.store.IndexManifest;
 import io.culver.mailbox.store.IndexManifests;
 import io.culver.mailbox.store.LogEntry;
 import io.culver.mailbox.store.Store;
@@ -114,6 +116,23 @@ record KeyTrial(Store stored, AccountStore accounts, List<Section> sections) {
             sections.stream()
                     .filter(Section::isFoundByAccount)
                     .forEach(it -> read(() -> rowsOf(it).forEach(row -> tryRow(it, row))));
+            // An account that is older than its key, and has had no mail since, has only these.
+            read(() ->
+                    accounts.logins()
+                            .find(owner)
+                            .ifPresent(it -> test(EncryptedLogins.place(owner), it.logins())));
+            read(() -> accounts.credentials().list(owner).forEach(this::tryCredential));
+            read(() -> stored.indexManifests().find(owner).ifPresent(this::tryOwnManifest));
+        }
+
+        private void tryCredential(StoredCredential credential) {
+            test(EncryptedCredentials.place(owner, credential), credential.value());
+        }
+
+        private void tryOwnManifest(IndexManifest manifest) {
+            OwnedValue.parse(EncryptedManifests.place(owner), manifest.octets())
+                    .filter(it -> it.place().owner().equals(owner))
+                    .ifPresent(it -> test(it.place(), it.encrypted()));
         }
 
         private void tryLog(Head head) {

@@ -4,11 +4,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.culver.accounts.store.StoredCredential;
+import io.culver.accounts.store.StoredLogins;
 import io.culver.mailbox.store.AccountLog;
 import io.culver.mailbox.store.Commit;
 import io.culver.mailbox.store.CommitId;
 import io.culver.mailbox.store.DataKey;
 import io.culver.mailbox.store.Head;
+import io.culver.mailbox.store.IndexManifest;
 import io.culver.mailbox.store.KeyRecovery;
 import io.culver.mailbox.store.KeyRecovery.Outcome;
 import io.culver.mailbox.store.Store;
@@ -17,11 +20,14 @@ import io.culver.model.AccountId;
 import io.culver.model.Octets;
 import io.culver.storage.codec.SealingKey;
 import java.security.SecureRandom;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which stored values show that a key from a backup is the right one. */
 class KeyTrialTest {
@@ -78,6 +84,29 @@ class KeyTrialTest {
         assertEquals(Optional.empty(), rows.find(ADA));
         assertEquals(Outcome.TAKEN, recovery.recover(row, key));
         assertFalse(recovery.isLost(ADA));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"logins", "credential", "manifest"})
+    void anotherValueDecidesIfTheLogIsPlain(String kind) {
+        append(PLAIN);
+        assertTrue(rows.exchange(ADA, Optional.empty(), Optional.of(row)));
+        var logins = new StoredLogins(UUID.randomUUID(), Optional.of(Instant.EPOCH), PLAIN);
+        var manifest = new IndexManifest(UUID.randomUUID(), PLAIN);
+        assertTrue(
+                switch (kind) {
+                    case "logins" -> store.accounts().logins().swap(ADA, Optional.empty(), logins);
+                    case "manifest" -> store.indexManifests().swap(ADA, Optional.empty(), manifest);
+                    default ->
+                            store.accounts()
+                                    .credentials()
+                                    .add(ADA, new StoredCredential("0a", PLAIN));
+                });
+        assertTrue(rows.delete(row));
+
+        assertTrue(recovery.isLost(ADA));
+        assertEquals(Outcome.WRONG, recovery.recover(row, OTHER_KEY));
+        assertEquals(Outcome.TAKEN, recovery.recover(row, key));
     }
 
     @Test
