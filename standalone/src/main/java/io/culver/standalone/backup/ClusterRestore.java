@@ -121,7 +121,6 @@ public final class ClusterRestore {
 
         CassandraStore.Restoring target = CassandraStore.openToRestore(config, encryption, id);
         var count = new Count();
-        long closed;
         try (Store store = target.store();
                 ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             keepTombstones(plan, true);
@@ -132,7 +131,7 @@ public final class ClusterRestore {
             }
             keepTombstones(plan, false);
             copyMarks(plan, store);
-            closed = takeKeys.applyAsLong(store);
+            count.closed = takeKeys.applyAsLong(store);
             // Marks an encrypted keyspace before an earlier version can open it.
             EncryptionStart.run(store, false, plan.begun(), new SecureRandom());
             progress.step("checking the names of all accounts");
@@ -150,14 +149,15 @@ public final class ClusterRestore {
                 AccountCount.read(directory)
                         - manifest.deleted().size()
                         - count.accounts
-                        - count.damaged;
+                        - count.damaged
+                        - count.keyless;
         return new Result(
                 plan.begun(),
                 count.accounts,
                 count.cut,
                 count.damaged,
                 Math.max(0, missing),
-                closed);
+                count.closed);
     }
 
     private void copyMarks(Plan plan, Store store) throws IOException {
@@ -285,6 +285,20 @@ public final class ClusterRestore {
         private long accounts;
         private long cut;
         private long damaged;
+        private long keyless;
+
+        /** Those that the later backup has no key for, which have been named. */
+        private long closed;
+
+        /** Shredded accounts are the expected result of taking later keys, and no failure. */
+        @Override
+        public void lacksKey(LoginName login) {
+            if (keyless < closed) {
+                keyless++;
+            } else {
+                RestoredStore.Listener.super.lacksKey(login);
+            }
+        }
 
         @Override
         public void restored(LoginName login, boolean isCut) {

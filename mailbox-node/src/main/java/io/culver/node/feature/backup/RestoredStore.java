@@ -88,6 +88,11 @@ public final class RestoredStore {
 
         /** The account is left as it was loaded. */
         void damaged(LoginName login, String cause);
+
+        /** The account is renewed once its key is back. */
+        default void lacksKey(LoginName login) {
+            damaged(login, Renewals.WITHOUT_KEY);
+        }
     }
 
     /**
@@ -117,11 +122,17 @@ public final class RestoredStore {
                             accounts.directory(),
                             threads,
                             atOnce,
-                            (login, it) ->
-                                    it.damage()
-                                            .ifPresentOrElse(
-                                                    cause -> out.damaged(login, cause),
-                                                    () -> out.restored(login, it.isCut())));
+                            (login, it) -> report(login, it, out));
+        }
+    }
+
+    private static void report(LoginName login, Renewals.Outcome outcome, Listener out) {
+        if (outcome.awaitsKey()) {
+            out.lacksKey(login);
+        } else if (outcome.damage().isPresent()) {
+            out.damaged(login, outcome.damage().get());
+        } else {
+            out.restored(login, outcome.isCut());
         }
     }
 
