@@ -300,7 +300,7 @@ abstract class EncryptionContract {
             assertSays("the keys of 1 erased accounts were deleted", said);
             assertSays(ids.get("lately") + ": not shredded yet", said);
             assertSays(ids.get("deleted") + ": not shredded yet: it is deleted", said);
-            assertSays("unreadable for ALL accounts", said);
+            assertSays("restored only by 'culver restore --keys-from'", said);
             assertSays("are open: order", said);
             ids.forEach((name, id) ->
                     assertEquals(name.equals("erased"), keyOf(site, id).isEmpty(), name));

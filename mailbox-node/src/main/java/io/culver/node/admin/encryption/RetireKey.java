@@ -37,7 +37,7 @@ import java.util.stream.Collectors;
         atStandby = true,
         text = {
             "Ends the use of an older master key, so that it opens nothing in the store, and deletes the keys of erased accounts that only it opens.",
-            "Once you destroy the key, those accounts are unreadable in every backup, and backups from before the rotation are unreadable for all."
+            "Once you destroy the key, those accounts are unreadable in every backup, and backups from before the rotation need the keys of a later one."
         })
 public record RetireKey(
         @Argument(
@@ -314,11 +314,12 @@ public record RetireKey(
                 "master key %s is retired; the keys of %s erased accounts were deleted",
                 fingerprint, result.deleted);
         out.line(
-                "remove it from the nodes' file, and destroy its copies when no backup from before %s is needed any more",
+                "remove it from the nodes' file, and destroy its copies when a backup from after %s is safe, and no data key is missing",
                 result.rotated.truncatedTo(ChronoUnit.SECONDS));
         result.leftInFiles.ifPresent(
                 it -> out.note("the store's files still have old rows that the key opens: " + it));
-        out.note("warning: without the key, those backups are unreadable for ALL accounts");
+        out.note(
+                "warning: without the key, earlier backups are restored only by 'culver restore --keys-from' with a later one");
         if (!result.openMatters.isEmpty()) {
             out.note(
                     "warning: an order may cover old backups; these matters of legal holds are open: "
