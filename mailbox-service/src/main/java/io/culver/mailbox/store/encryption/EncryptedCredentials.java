@@ -1,11 +1,13 @@
 package io.culver.mailbox.store.encryption;
 
+import io.culver.accounts.store.AccountStore;
 import io.culver.accounts.store.CredentialStore;
 import io.culver.accounts.store.StoredCredential;
 import io.culver.model.AccountId;
 import io.culver.model.Octets;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -16,7 +18,14 @@ import java.util.function.BooleanSupplier;
  */
 record EncryptedCredentials(CredentialStore stored, StoreCipher cipher, BooleanSupplier isFinalized)
         implements CredentialStore {
-    static Place place(AccountId account, StoredCredential credential) {
+    /** Visits an account's values as they are stored. */
+    static void visit(AccountStore below, AccountId account, BiConsumer<Place, Octets> visitor) {
+        below.credentials()
+                .list(account)
+                .forEach(it -> visitor.accept(place(account, it), it.value()));
+    }
+
+    private static Place place(AccountId account, StoredCredential credential) {
         byte[] address = (account + "/" + credential.id()).getBytes(StandardCharsets.US_ASCII);
         return new Place(Place.Kind.CREDENTIAL, account, Octets.wrap(address));
     }

@@ -1,5 +1,6 @@
 package io.culver.mailbox.store.encryption;
 
+import io.culver.accounts.store.AccountStore;
 import io.culver.accounts.store.LoginHistories;
 import io.culver.accounts.store.StoredLogins;
 import io.culver.model.AccountId;
@@ -9,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -19,7 +21,12 @@ import java.util.function.BooleanSupplier;
  */
 record EncryptedLogins(LoginHistories stored, StoreCipher cipher, BooleanSupplier isFinalized)
         implements LoginHistories {
-    static Place place(AccountId account) {
+    /** Visits an account's value as it is stored. */
+    static void visit(AccountStore below, AccountId account, BiConsumer<Place, Octets> visitor) {
+        below.logins().find(account).ifPresent(it -> visitor.accept(place(account), it.logins()));
+    }
+
+    private static Place place(AccountId account) {
         UUID id = account.value();
         return Place.of(
                 Place.Kind.LOGINS,

@@ -3,7 +3,6 @@ package io.culver.mailbox.store.encryption;
 import io.culver.accounts.store.AccountStore;
 import io.culver.accounts.store.DirectorySlice;
 import io.culver.accounts.store.Registry;
-import io.culver.accounts.store.StoredCredential;
 import io.culver.mailbox.domain.Checkpoint;
 import io.culver.mailbox.domain.ObjectId;
 import io.culver.mailbox.store.Encryption;
@@ -117,16 +116,9 @@ record KeyTrial(Store stored, AccountStore accounts, List<Section> sections) {
                     .filter(Section::isFoundByAccount)
                     .forEach(it -> read(() -> rowsOf(it).forEach(row -> tryRow(it, row))));
             // An account that is older than its key, and has had no mail since, has only these.
-            read(() ->
-                    accounts.logins()
-                            .find(owner)
-                            .ifPresent(it -> test(EncryptedLogins.place(owner), it.logins())));
-            read(() -> accounts.credentials().list(owner).forEach(this::tryCredential));
+            read(() -> EncryptedLogins.visit(accounts, owner, this::test));
+            read(() -> EncryptedCredentials.visit(accounts, owner, this::test));
             read(() -> stored.indexManifests().find(owner).ifPresent(this::tryOwnManifest));
-        }
-
-        private void tryCredential(StoredCredential credential) {
-            test(EncryptedCredentials.place(owner, credential), credential.value());
         }
 
         private void tryOwnManifest(IndexManifest manifest) {
