@@ -166,8 +166,23 @@ public final class DeleteContents implements ContentDeleter {
         return Math.toIntExact(Math.ceilDiv(size.octets(), MailboxLimits.CHUNK_OCTETS));
     }
 
+    /** Also the contents whose ids a log does not show, as it is damaged or its key is lost. */
     @Override
     public void forget(AccountId account) {
+        for (List<EmailId> rest = listAfter(account, 0);
+                !rest.isEmpty();
+                rest = listAfter(account, rest.getLast().value())) {
+            deleteAll(account, rest, Long.MAX_VALUE);
+        }
         metas.threads().deleteAll(account);
+    }
+
+    private List<EmailId> listAfter(AccountId account, long email) {
+        try {
+            return metas.listAfter(account, email);
+        } catch (MailException failure) {
+            failure.rethrowUnless(MailError.CORRUPTION);
+            return List.of(); // a damaged file must not keep the account for ever
+        }
     }
 }

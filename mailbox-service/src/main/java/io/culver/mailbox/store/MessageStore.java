@@ -74,6 +74,14 @@ public interface MessageStore {
     /** Stores the sort keys of up to 1,000 existing contents. A crash may lose them. */
     void putSortKeys(AccountId account, Map<EmailId, Octets> keys);
 
+    /**
+     * The ids of up to 1,000 of an account's contents after this number, ascending. Empty in a
+     * store that finds contents only by their ids.
+     */
+    default List<EmailId> listAfter(AccountId account, long email) {
+        return List.of();
+    }
+
     ThreadLinks threads();
 
     /** Absent if the store keeps the whole metas of old mail. */

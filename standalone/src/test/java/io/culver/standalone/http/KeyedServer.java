@@ -64,6 +64,7 @@ final class KeyedServer implements AutoCloseable {
     private final SmtpSink relay;
     private final Map<String, Object> settings = new HashMap<>();
     private Duration ahead = Duration.ZERO;
+    private boolean isRunning = true;
     ServedApi api;
 
     /** Starts with one new master key. */
@@ -103,16 +104,24 @@ final class KeyedServer implements AutoCloseable {
 
     void start() throws IOException {
         api = JmapUser.serve(data, settings, clock);
+        isRunning = true;
+    }
+
+    void stop() {
+        if (isRunning) {
+            isRunning = false;
+            api.close();
+        }
     }
 
     void restart() throws IOException {
-        api.close();
+        stop();
         start();
     }
 
     /** Sets the backup in the place of the embedded store, which is thrown away. */
     void restore(Path backup) throws IOException {
-        api.close();
+        stop();
         PrivateFiles.deleteDirectory(data.resolve("store"));
         Files.move(backup, data.resolve("store"));
         start();
@@ -285,7 +294,7 @@ final class KeyedServer implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        api.close();
+        stop();
         relay.close();
         bucket.close();
     }

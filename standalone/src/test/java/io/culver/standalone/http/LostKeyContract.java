@@ -4,24 +4,33 @@ import static io.culver.standalone.http.MarkedAccount.NAME;
 import static io.culver.standalone.http.MarkedAccount.NEIGHBOUR;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.accounts.store.Registry;
+import io.culver.mailbox.codec.meta.Blob;
+import io.culver.mailbox.domain.NewMessage;
 import io.culver.mailbox.store.Encryption;
+import io.culver.mailbox.store.MetaPage;
+import io.culver.mailbox.store.Store;
 import io.culver.model.AccountId;
 import io.culver.model.EmailId;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
 import io.culver.standalone.erasure.ScannedRows;
 import io.culver.standalone.http.KeyedServer.Loss;
 import io.culver.storage.catalogue.Section;
 import io.culver.testkit.Eventually;
 import io.culver.testkit.imap.ImapClient;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.LongStream;
+import java.util.Set;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -121,6 +130,37 @@ abstract class LostKeyContract {
         server.runRounds();
         server.must("objects status");
         server.must("account list");
+        assertGuestLacksOnlyTheWholeList();
+
+        switch (loss) {
+            case DELETED -> server.must("account delete --now " + NAME);
+            case DAMAGED -> {
+                server.must("account delete " + NAME);
+                server.must("site erase " + NAME);
+            }
+            case EXCHANGED -> {
+                server.must("account delete " + NAME);
+                server.fails("account undelete " + NAME, RECOVER);
+            }
+        }
+        try (ImapClient client = server.api.imap(NEIGHBOUR)) {
+            client.command("LIST \"\" *").orThrow();
+        }
+        server.must("domain remove " + MarkedAccount.DOMAIN);
+        server.purge(id);
+
+        server.must("encryption status");
+        assertEquals(Optional.empty(), server.core().mail().store().accountLog().head(id));
+
+        assertEquals(List.of(), server.core().mail().store().parcels().list(id, 0, 1));
+        server.advance(Duration.ofDays(92));
+        server.runRounds();
+        assertEquals(
+                List.of("data-key-XYZ"),
+                new ScannedRows(server.core()).usedBy(id).stream().map(Section::form).toList());
+    }
+
+    private void assertGuestLacksOnlyTheWholeList() throws IOException {
         try (ImapClient guest = server.api.imap(NEIGHBOUR)) {
             assertTrue(guest.command("LIST \"\" *").status().startsWith("NO [UNAVAILABLE]"));
             for (String it :
@@ -146,43 +186,54 @@ abstract class LostKeyContract {
                         .call("Email/query", "")
                         .path("ids")
                         .size());
-
-        switch (loss) {
-            case DELETED -> server.must("account delete --now " + NAME);
-            case DAMAGED -> {
-                server.must("account delete " + NAME);
-                server.must("site erase " + NAME);
-            }
-            case EXCHANGED -> {
-                server.must("account delete " + NAME);
-                server.fails("account undelete " + NAME, RECOVER);
-            }
-        }
-        try (ImapClient client = server.api.imap(NEIGHBOUR)) {
-            client.command("LIST \"\" *").orThrow();
-        }
-        server.must("domain remove " + MarkedAccount.DOMAIN);
-        server.purge(id);
-
-        server.must("encryption status");
-        assertEquals(Optional.empty(), server.core().mail().store().accountLog().head(id));
-        assertFalse(hasContents(id));
-        assertEquals(List.of(), server.core().mail().store().parcels().list(id, 0, 1));
-        server.advance(Duration.ofDays(92));
-        server.runRounds();
-        assertEquals(
-                List.of("data-key-XYZ"),
-                new ScannedRows(server.core()).usedBy(id).stream().map(Section::form).toList());
     }
 
-    private boolean hasContents(AccountId id) {
-        var page =
-                server.core()
-                        .mail()
-                        .store()
-                        .messages()
-                        .get(id, LongStream.range(1, 100).mapToObj(EmailId::new).toList());
-        return !page.found().isEmpty() || !page.damaged().isEmpty();
+    @Test
+    void anErasureWithoutTheKeyDeletesAllChunks() throws IOException {
+        assertErasesLargeMessage(server.add(ADA));
+    }
+
+    void assertErasesLargeMessage(AccountId ada) throws IOException {
+        try (ImapClient client = server.api.imap(ADA)) {
+            client.append(
+                            "INBOX",
+                            ("Subject: large\r\n\r\n" + "0123456789\r\n".repeat(100_000))
+                                    .getBytes(StandardCharsets.US_ASCII))
+                    .orThrow();
+        }
+        EmailId email =
+                server.core().mail().owners().owner(ada).current().mailboxes().stream()
+                        .flatMap(it -> NewMessage.stream(it.messages().all()))
+                        .findAny()
+                        .orElseThrow()
+                        .email();
+        Blob blob =
+                Blob.of(
+                        server.core()
+                                .mail()
+                                .store()
+                                .messages()
+                                .get(ada, List.of(email))
+                                .found()
+                                .values()
+                                .iterator()
+                                .next()
+                                .decode());
+        assertTrue(blob.chunks() > 8);
+        server.lose(ada, Loss.DELETED);
+
+        server.must("account delete --now " + ADA);
+        Store store = server.core().mail().store();
+        assertEquals(
+                new MetaPage(Map.of(), Set.of(), 1), store.messages().get(ada, List.of(email)));
+        for (int chunk : IntStream.range(0, blob.chunks()).toArray()) {
+            assertEquals(
+                    MailError.NO_SUCH_MESSAGE,
+                    assertThrows(
+                                    MailException.class,
+                                    () -> store.blobs().getUnencrypted(blob.id(), chunk))
+                            .error());
+        }
     }
 
     @ParameterizedTest

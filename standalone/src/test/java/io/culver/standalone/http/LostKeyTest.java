@@ -83,4 +83,11 @@ class LostKeyTest extends LostKeyContract {
         restoreOwnBackup();
         assertEquals(List.of("first"), server.words(ADA));
     }
+
+    @Test
+    void anErasureWithoutTheKeyFindsMailBeyondSkippedIds() throws IOException {
+        AccountId ada = server.add(ADA);
+        server.must("account resync " + ADA);
+        assertErasesLargeMessage(ada);
+    }
 }

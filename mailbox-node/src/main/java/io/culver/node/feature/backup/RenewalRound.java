@@ -7,8 +7,10 @@ import io.culver.model.AccountId;
 import io.culver.node.frame.walk.AllAccounts;
 import io.culver.node.frame.walk.WalkPosition;
 import io.culver.node.frame.walk.job.AccountJob;
+import io.culver.node.frame.walk.job.JobOrder;
 import io.culver.node.frame.walk.job.News;
 import java.time.Duration;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -43,12 +45,12 @@ final class RenewalRound {
                                         "renew",
                                         AccountJob.Kind.STORE,
                                         LifeLimits.ACCOUNTS_AT_ONCE / 2,
-                                        (order, out) ->
-                                                out.accept(
-                                                        News.counted(
-                                                                awaitsKey(order.account())
-                                                                        ? 1
-                                                                        : 0))));
+                                        this::report));
+    }
+
+    /** Counts 1 for an account without its key. */
+    private void report(JobOrder order, Consumer<News> out) {
+        out.accept(News.counted(awaitsKey(order.account()) ? 1 : 0));
     }
 
     private boolean awaitsKey(AccountId account) {

@@ -2,6 +2,7 @@ package io.culver.mailbox.store.embedded;
 
 import io.culver.mailbox.codec.meta.SortKeysCodec;
 import io.culver.mailbox.codec.meta.StoredMeta;
+import io.culver.mailbox.limits.MailboxLimits;
 import io.culver.mailbox.store.CallSizes;
 import io.culver.mailbox.store.MessageStore;
 import io.culver.mailbox.store.MetaPage;
@@ -275,6 +276,16 @@ final class EmbeddedMessageStore implements MessageStore {
 
     private static byte[] key(AccountId account, EmailId id) {
         return RowKeys.of(account.value(), id.value());
+    }
+
+    @Override
+    public List<EmailId> listAfter(AccountId account, long email) {
+        return database.scan(
+                ColumnFamily.META,
+                RowKeys.of(account.value(), email + 1),
+                RowKeys.of(account.value(), Long.MAX_VALUE),
+                MailboxLimits.IDS_PER_CALL,
+                (key, _) -> new EmailId(RowKeys.number(key)));
     }
 
     @Override

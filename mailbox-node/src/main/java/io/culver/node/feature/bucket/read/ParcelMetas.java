@@ -79,6 +79,11 @@ record ParcelMetas(MessageStore rows, WholeMetas parcels, BiConsumer<AccountId, 
     }
 
     @Override
+    public List<EmailId> listAfter(AccountId account, long email) {
+        return rows.listAfter(account, email);
+    }
+
+    @Override
     public ThreadLinks threads() {
         return rows.threads();
     }
