@@ -16,18 +16,18 @@ import java.util.regex.Pattern;
  * A bucket that does not tell its time, so that a node with any clock uses it. The JDK's server
  * always sends a date, which this relay removes.
  */
-final class UndatedBucket implements AutoCloseable {
+public final class UndatedBucket implements AutoCloseable {
     private static final Pattern LENGTH = Pattern.compile("(?im)^content-length: (\\d+)");
     private static final InetAddress LOOPBACK = InetAddress.ofLiteral("127.0.0.1");
 
     private final FakeS3 bucket = new FakeS3();
     private final ServerSocket relay = new ServerSocket(0, 50, LOOPBACK);
 
-    UndatedBucket() throws IOException {
+    public UndatedBucket() throws IOException {
         Thread.startVirtualThread(this::accept);
     }
 
-    String endpoint() {
+    public String endpoint() {
         return "http://127.0.0.1:" + relay.getLocalPort();
     }
 
