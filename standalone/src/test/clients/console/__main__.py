@@ -34,6 +34,7 @@ STEPS = [
     second_day.manage_an_account,
     second_day.use_the_table,
     second_day.look_after_a_receiver,
+    second_day.let_paused_shares_work_again,
     second_day.look_after_a_domain,
     bad_input.markup_of_a_user,
     bad_input.markup_for_an_administrator,

@@ -150,6 +150,20 @@ def look_after_a_receiver(_, you):
     you.reads("There are none")
 
 
+def let_paused_shares_work_again(_, you):
+    you.open("/account?account=bob@example.org")
+    you.press("Disable the account")
+    you.open("/sharing?account=bob@example.org")
+    you.reads("Shares are paused", "This share is paused")
+    you.inspect()
+    you.press("Let them work again")
+    you.reads("ada@example.org")
+    you.lacks("Shares are paused", "This share is paused")
+    you.open("/account?account=bob@example.org")
+    you.press("Enable the account")
+    you.reads("The account is enabled")
+
+
 def look_after_a_domain(trial, you):
     you.open("/domains/audit?domain=example.org")
     you.inspect("audit")

@@ -231,6 +231,9 @@ def clean_up_after_an_intruder(_, you):
     you.lacks("App password Stranger", "forwards mail", "sends mail", "shared with")
     you.fill(present=PASSWORD, present_code=os.environ["CONSOLE_RECOVERY_CODES"].split()[1])
     you.press("Make new codes")
+    you.reads("The password or the code is wrong")  # the lock-out has revoked the codes
+    you.fill(present=PASSWORD, present_code=one_time_code(re.search(r"secret=(\w+)", os.environ["CONSOLE_VICTOR_SEED_URI"])[1]))
+    you.press("Make new codes")
     you.inspect("recovery-codes")
     you.press("Done")
     you.reads("Unused: 10")

@@ -16,8 +16,10 @@ import io.culver.node.admin.account.Switch;
 import io.culver.node.admin.domain.AddDomain;
 import io.culver.node.admin.listing.SetPerson;
 import io.culver.node.admin.login.AddAppPassword;
+import io.culver.node.admin.login.ReleaseLogins;
 import io.culver.node.admin.login.RenewRecoveryCodes;
 import io.culver.node.admin.login.SetSecondFactor;
+import io.culver.node.admin.login.UserOrAddress;
 import io.culver.node.admin.mailbox.Grantee;
 import io.culver.node.admin.mailbox.RightLetters;
 import io.culver.node.admin.mailbox.ShareMailbox;
@@ -161,13 +163,14 @@ final class Office {
         secrets.put("CONSOLE_TOKEN", TextForms.format(operator.run(chief).token()));
     }
 
-    /** Attempts of different programs are recorded at once, and the same password never waits. */
+    /** Attempts of different programs are recorded at once. A released user does not wait. */
     private void guess() {
         for (int i = 0; i < LoginHistoryLimits.ALARMING_GUESSES; i++) {
             try (ImapClient guesser = connect()) {
                 run(guesser, "ID (\"name\" \"Guesser " + i + "\")");
-                guesser.login(GRACE.value(), "an old one");
+                guesser.login(GRACE.value(), "guess " + i);
             }
+            operator.run(new ReleaseLogins(new UserOrAddress(GRACE.value())));
         }
     }
 
@@ -253,7 +256,12 @@ final class Office {
                         Optional.empty()));
         operator.run(new ActivateScript(victor, script, Optional.empty()));
         var _ = addRule(victor, Optional.of("thief@example.net"));
-        operator.run(new SetSecondFactor(victor, Switch.ON, true));
+        secrets.put(
+                "CONSOLE_VICTOR_SEED_URI",
+                TextForms.format(
+                        operator.run(new SetSecondFactor(victor, Switch.ON, true))
+                                .uri()
+                                .orElseThrow()));
         secrets.put(
                 "CONSOLE_RECOVERY_CODES",
                 operator.run(new RenewRecoveryCodes(victor, Optional.empty())).codes().stream()
