@@ -22,7 +22,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** Encrypts what is written from now on. Existing rows stay as they are. */
+/** Encrypts what is written from now on, and the existing rows that are not mail. */
 @Description(
         name = "encryption enable",
         audit = "enable-encryption",
