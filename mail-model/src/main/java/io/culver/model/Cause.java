@@ -1,6 +1,5 @@
 package io.culver.model;
 
-import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.util.function.Supplier;
 
 /** The {@link Reason}s that need no further value. Their names are sent between processes. */
@@ -72,8 +71,12 @@ public enum Cause implements Reason {
         }
     }
 
+    /** Runs a step, unless it is refused for this cause. */
+    public void skips(Runnable step) {
+        var _ = passes(step);
+    }
+
     /** Runs a step, and returns false if it is refused for this cause. */
-    @CanIgnoreReturnValue
     public boolean passes(Runnable step) {
         return otherwise(
                 () -> {

@@ -168,7 +168,7 @@ public final class AccountDeletion {
 
     /** What waits for a key is left to {@link #forget}, which repeats the step. */
     private void eraseReadable(DirectoryEntry entry) {
-        Cause.MISSING_KEY.passes(() -> erase(entry));
+        Cause.MISSING_KEY.skips(() -> erase(entry));
     }
 
     private void delete(LoginName login, Intent.Kind kind, Consumer<DirectoryEntry> erasure) {
@@ -477,7 +477,7 @@ public final class AccountDeletion {
      * history of logins.
      */
     public void hide(DirectoryEntry entry) {
-        detach(entry, Cause.MISSING_KEY::passes);
+        detach(entry, Cause.MISSING_KEY::skips);
         directory.putDeletion(Deletion.erased(entry));
     }
 

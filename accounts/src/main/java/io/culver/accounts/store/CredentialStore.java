@@ -13,8 +13,11 @@ public interface CredentialStore {
     List<StoredCredential> list(AccountId account);
 
     /** Whether the account has a credential of this id. Needs no key. */
-    default boolean has(AccountId account, String id) {
-        return list(account).stream().anyMatch(it -> it.id().equals(id));
+    boolean has(AccountId account, String id);
+
+    /** {@link #has} for a store that reads all credentials of an account at once. */
+    static boolean lists(CredentialStore store, AccountId account, String id) {
+        return store.list(account).stream().anyMatch(it -> it.id().equals(id));
     }
 
     /** Adds a credential. Returns false, and changes nothing, if the account has one of this id. */

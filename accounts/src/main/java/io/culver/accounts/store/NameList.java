@@ -2,8 +2,6 @@ package io.culver.accounts.store;
 
 import io.culver.model.Octets;
 import io.culver.storage.catalogue.SectionName;
-import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -20,9 +18,7 @@ import java.util.stream.Stream;
  */
 public record NameList(Registry registry, IntFunction<SectionName> sectionAt, int sections) {
     /** The order of the names. */
-    public static final Comparator<String> ORDER =
-            Comparator.comparing(
-                    it -> it.getBytes(StandardCharsets.UTF_8), Arrays::compareUnsigned);
+    public static final Comparator<String> ORDER = Registry.ORDER;
 
     private static final Octets NO_VALUE = Octets.wrap(new byte[] {1});
     private static final int PAGE = 200;

@@ -5,6 +5,8 @@ import io.culver.model.AccountId;
 import io.culver.model.Cause;
 import io.culver.model.Octets;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -17,6 +19,11 @@ import java.util.function.Consumer;
  * about 100,000 rows, or many writes a second, needs several sections.
  */
 public interface Registry {
+    /** The order of the names of rows. */
+    Comparator<String> ORDER =
+            Comparator.comparing(
+                    it -> it.getBytes(StandardCharsets.UTF_8), Arrays::compareUnsigned);
+
     /** The largest value. */
     int VALUE_OCTETS = 256 * 1024;
 
@@ -52,16 +59,14 @@ public interface Registry {
      * The same rows. What is written through the result has this account's data, and is encrypted
      * with its key if the section leaves that choice to its writers.
      */
-    default Registry ownedBy(AccountId account) {
-        return this;
-    }
+    Registry ownedBy(AccountId account);
 
     Optional<Row> find(String section, String name);
 
     /** As {@link #find}, but with {@link #LOCKED} for any value whose key is missing. */
-    default Optional<Row> findToDelete(String section, String name) {
+    static Optional<Row> findToDelete(Registry registry, String section, String name) {
         return Cause.MISSING_KEY.otherwise(
-                () -> find(section, name), Optional.of(new Row(section, name, LOCKED)));
+                () -> registry.find(section, name), Optional.of(new Row(section, name, LOCKED)));
     }
 
     /**

@@ -31,7 +31,7 @@ public record DirectoryReview(
 
     private void review(Pass pass) {
         if (!isStandby.getAsBoolean()) {
-            Consumer<DirectoryEntry> visit = it -> Cause.MISSING_KEY.passes(() -> review(it, pass));
+            Consumer<DirectoryEntry> visit = it -> Cause.MISSING_KEY.skips(() -> review(it, pass));
             pass.forEachOwn(
                     DirectorySlice.ALL,
                     slice -> standings.directory().forEach(slice, slice, visit));

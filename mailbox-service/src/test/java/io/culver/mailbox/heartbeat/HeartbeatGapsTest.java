@@ -8,6 +8,7 @@ import io.culver.accounts.store.DirectorySlice;
 import io.culver.accounts.store.Registry;
 import io.culver.mailbox.limits.HeartbeatLimits;
 import io.culver.mailbox.store.memory.MemoryStore;
+import io.culver.model.AccountId;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Octets;
@@ -38,6 +39,11 @@ class HeartbeatGapsTest {
 
         void rollBack(Row snapshot) {
             assertTrue(stored.replace(row(), snapshot.value()));
+        }
+
+        @Override
+        public Registry ownedBy(AccountId account) {
+            return this;
         }
 
         @Override

@@ -62,6 +62,11 @@ final class CredentialTable implements CredentialStore {
     }
 
     @Override
+    public boolean has(AccountId account, String id) {
+        return CredentialStore.lists(this, account, id);
+    }
+
+    @Override
     public boolean add(AccountId account, StoredCredential credential) {
         return client.conditionallyInTime(
                         insert.bind()

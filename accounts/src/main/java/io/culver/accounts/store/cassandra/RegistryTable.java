@@ -6,6 +6,7 @@ import io.culver.accounts.limits.AccountLimits;
 import io.culver.accounts.store.AccountSections;
 import io.culver.accounts.store.DirectorySlice;
 import io.culver.accounts.store.Registry;
+import io.culver.model.AccountId;
 import io.culver.model.MailException;
 import io.culver.model.Octets;
 import io.culver.storage.cassandra.Columns;
@@ -102,6 +103,11 @@ final class RegistryTable implements Registry {
         list = client.prepare(LIST);
         written = client.prepare(WRITTEN);
         allDead = client.prepare(ALL_DEAD);
+    }
+
+    @Override
+    public Registry ownedBy(AccountId account) {
+        return this;
     }
 
     @Override

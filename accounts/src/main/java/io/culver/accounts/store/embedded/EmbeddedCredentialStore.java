@@ -33,6 +33,11 @@ final class EmbeddedCredentialStore implements CredentialStore {
     }
 
     @Override
+    public boolean has(AccountId account, String id) {
+        return CredentialStore.lists(this, account, id);
+    }
+
+    @Override
     public boolean add(AccountId account, StoredCredential credential) {
         byte[] key = key(account, credential.id());
         return locks.locked(

@@ -2,6 +2,7 @@ package io.culver.accounts.store.embedded;
 
 import io.culver.accounts.store.DirectorySlice;
 import io.culver.accounts.store.Registry;
+import io.culver.model.AccountId;
 import io.culver.model.Octets;
 import io.culver.storage.embedded.ColumnFamily;
 import io.culver.storage.embedded.Database;
@@ -19,6 +20,11 @@ final class EmbeddedRegistry implements Registry {
 
     EmbeddedRegistry(Database database) {
         this.database = database;
+    }
+
+    @Override
+    public Registry ownedBy(AccountId account) {
+        return this;
     }
 
     @Override

@@ -21,6 +21,11 @@ final class MemoryCredentialStore implements CredentialStore {
     }
 
     @Override
+    public boolean has(AccountId account, String id) {
+        return CredentialStore.lists(this, account, id);
+    }
+
+    @Override
     public synchronized boolean add(AccountId account, StoredCredential credential) {
         WritePermit.use();
         return of(account).putIfAbsent(credential.id(), credential) == null;

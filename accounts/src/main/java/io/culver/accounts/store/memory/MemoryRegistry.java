@@ -2,6 +2,7 @@ package io.culver.accounts.store.memory;
 
 import io.culver.accounts.store.DirectorySlice;
 import io.culver.accounts.store.Registry;
+import io.culver.model.AccountId;
 import io.culver.model.Octets;
 import io.culver.storage.WritePermit;
 import java.nio.charset.StandardCharsets;
@@ -22,6 +23,11 @@ final class MemoryRegistry implements Registry {
                     it -> it.getBytes(StandardCharsets.UTF_8), Arrays::compareUnsigned);
 
     private final Map<String, NavigableMap<String, Row>> sections = new HashMap<>();
+
+    @Override
+    public Registry ownedBy(AccountId account) {
+        return this;
+    }
 
     @Override
     public synchronized Optional<Row> find(String section, String name) {

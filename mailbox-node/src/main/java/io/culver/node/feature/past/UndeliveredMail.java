@@ -183,7 +183,7 @@ public record UndeliveredMail(
         Table<Listed> accounts = accounts(slice);
         accounts.stream()
                 .forEach(listed ->
-                        Cause.MISSING_KEY.passes(() -> sweepAccount(accounts, listed.getKey())));
+                        Cause.MISSING_KEY.skips(() -> sweepAccount(accounts, listed.getKey())));
     }
 
     /** Deletes the expired days of an account, and its listing if no day is left. */

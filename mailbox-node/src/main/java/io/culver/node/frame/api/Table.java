@@ -226,7 +226,7 @@ public final class Table<T extends Record> {
     /** Succeeds if there is no such row, and if it is damaged or locked. */
     public void delete(String name) {
         for (int i = 0; i < ATTEMPTS; i++) {
-            if (registry.findToDelete(section, name).map(registry::delete).orElse(true)) {
+            if (Registry.findToDelete(registry, section, name).map(registry::delete).orElse(true)) {
                 return;
             }
         }

@@ -101,7 +101,8 @@ public record DeclaredRows(Registry registry, Catalogue catalogue) {
         if (section.isOfOneAccount()) {
             all(name).forEach(this::delete);
         } else {
-            registry.findToDelete(name.text(), account.toString()).ifPresent(this::delete);
+            Registry.findToDelete(registry, name.text(), account.toString())
+                    .ifPresent(this::delete);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.culver.mailbox.store.encryption;
 
+import io.culver.accounts.store.AccountStore;
 import io.culver.accounts.store.DirectorySlice;
 import io.culver.accounts.store.Registry.Row;
 import io.culver.mailbox.store.AccountRows;
@@ -19,8 +20,8 @@ import java.util.function.Predicate;
  * @param hasLog whether anything is left of an account
  */
 record EncryptedRows(
-        EncryptedCredentials credentials,
-        EncryptedLogins logins,
+        AccountStore stored,
+        AccountCipher accounts,
         EncryptedRegistry registry,
         Predicate<AccountId> hasLog)
         implements AccountRows {
@@ -61,10 +62,7 @@ record EncryptedRows(
 
         @Override
         public void ofAccount(AccountId account) {
-            Cause.MISSING_KEY.passes(() -> {
-                credentials.convert(account);
-                logins.convert(account);
-            });
+            Cause.MISSING_KEY.skips(() -> stored.convert(account, accounts));
         }
 
         @Override

@@ -1,6 +1,5 @@
 package io.culver.mailbox.store.encryption;
 
-import io.culver.accounts.store.NameList;
 import io.culver.accounts.store.Registry;
 import io.culver.accounts.store.Registry.Row;
 import io.culver.mailbox.store.CoreSections;
@@ -143,7 +142,7 @@ record HiddenNames(Registry stored, NameKeys keys, RandomGenerator random) {
 
     /** Up to {@code limit} rows whose names are longer than this beginning of a word. */
     List<Row> beginningWith(String section, String letters, int limit) {
-        Map<String, Row> found = new TreeMap<>(NameList.ORDER);
+        Map<String, Row> found = new TreeMap<>(Registry.ORDER);
         stored.list(section, letters, limit).forEach(it -> found.put(it.name(), it));
         for (SealingKey key : keys.usable()) {
             String beginning = beginning(key, section, letters);

@@ -116,8 +116,7 @@ record KeyTrial(Store stored, AccountStore accounts, List<Section> sections) {
                     .filter(Section::isFoundByAccount)
                     .forEach(it -> read(() -> rowsOf(it).forEach(row -> tryRow(it, row))));
             // An account that is older than its key, and has had no mail since, has only these.
-            read(() -> EncryptedLogins.visit(accounts, owner, this::test));
-            read(() -> EncryptedCredentials.visit(accounts, owner, this::test));
+            read(() -> AccountCipher.visit(accounts, owner, this::test));
             read(() -> stored.indexManifests().find(owner).ifPresent(this::tryOwnManifest));
         }
 

@@ -60,13 +60,7 @@ public final class StoreCipher {
                 stored.expiries(),
                 stored.positions(),
                 stored.marks(),
-                new AccountStore(
-                        accounts.directory(),
-                        rows.credentials(),
-                        rows.logins(),
-                        accounts.grants(),
-                        accounts.sharing(),
-                        rows.registry()),
+                rows.stored().behind(rows.accounts(), rows.registry()),
                 stored.disk(),
                 stored.backup(),
                 stored.lostChanges(),
@@ -84,8 +78,8 @@ public final class StoreCipher {
         var names = new NameKeys(registry, config, keys, finalization);
         var hidden = new HiddenNames(registry, names, config.random());
         return new EncryptedRows(
-                new EncryptedCredentials(accounts.credentials(), this, finalization),
-                new EncryptedLogins(accounts.logins(), this, finalization),
+                accounts,
+                new AccountCipher(this, finalization),
                 new EncryptedRegistry(registry, cipher, hidden, Optional.empty()),
                 it -> stored.accountLog().head(it).isPresent());
     }

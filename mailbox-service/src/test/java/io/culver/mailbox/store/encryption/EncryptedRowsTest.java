@@ -286,7 +286,8 @@ class EncryptedRowsTest {
 
         assertTrue(
                 registry.delete(
-                        registry.findToDelete(locked.section(), locked.name()).orElseThrow()));
+                        Registry.findToDelete(registry, locked.section(), locked.name())
+                                .orElseThrow()));
         assertEquals(List.of(toy(BOB, "ball")), registry.list(locked.section(), "", 9));
     }
 

@@ -1,45 +1,23 @@
-package io.culver.mailbox.store.encryption;
+package io.culver.accounts.store;
 
-import io.culver.accounts.store.AccountStore;
-import io.culver.accounts.store.CredentialStore;
-import io.culver.accounts.store.StoredCredential;
 import io.culver.model.AccountId;
 import io.culver.model.Octets;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.function.BiConsumer;
-import java.util.function.BooleanSupplier;
+import java.util.Optional;
 
 /**
  * Credentials that are encrypted with their account's key. What {@code credential-keys} have sealed
  * stays sealed inside, as a standby gets it so.
- *
- * @param isFinalized whether no node of 0.7 can read the store any more
  */
-record EncryptedCredentials(CredentialStore stored, StoreCipher cipher, BooleanSupplier isFinalized)
+record EncryptedCredentials(CredentialStore stored, AccountStore.Cipher cipher)
         implements CredentialStore {
-    /** Visits an account's values as they are stored. */
-    static void visit(AccountStore below, AccountId account, BiConsumer<Place, Octets> visitor) {
-        below.credentials()
-                .list(account)
-                .forEach(it -> visitor.accept(place(account, it), it.value()));
-    }
-
-    private static Place place(AccountId account, StoredCredential credential) {
-        byte[] address = (account + "/" + credential.id()).getBytes(StandardCharsets.US_ASCII);
-        return new Place(Place.Kind.CREDENTIAL, account, Octets.wrap(address));
-    }
-
     private StoredCredential encrypt(AccountId account, StoredCredential plain) {
-        return cipher.hasKeys() && isFinalized.getAsBoolean()
-                ? plain.with(cipher.encrypt(place(account, plain), plain.value()))
-                : plain;
+        return plain.with(cipher.encrypt(account, Optional.of(plain.id()), plain.value()));
     }
 
     private StoredCredential decrypt(AccountId account, StoredCredential credential) {
-        return StoreCipher.mayBeEncrypted(credential.value().shared())
-                ? credential.with(cipher.decrypt(place(account, credential), credential.value()))
-                : credential;
+        return credential.with(
+                cipher.decrypt(account, Optional.of(credential.id()), credential.value()));
     }
 
     @Override
@@ -83,10 +61,7 @@ record EncryptedCredentials(CredentialStore stored, StoreCipher cipher, BooleanS
     /** Encrypts the plain ones. Whoever changes one meanwhile encrypts it, too. */
     void convert(AccountId account) {
         for (StoredCredential it : stored.list(account)) {
-            Octets next =
-                    StoreCipher.mayBeEncrypted(it.value().shared())
-                            ? it.value()
-                            : encrypt(account, it).value();
+            Octets next = encrypt(account, it).value();
             var _ = next.equals(it.value()) || stored.replace(account, it, next);
         }
     }

@@ -1,8 +1,5 @@
-package io.culver.mailbox.store.encryption;
+package io.culver.accounts.store;
 
-import io.culver.accounts.store.AccountStore;
-import io.culver.accounts.store.LoginHistories;
-import io.culver.accounts.store.StoredLogins;
 import io.culver.model.AccountId;
 import io.culver.model.Octets;
 import java.time.Instant;
@@ -10,43 +7,23 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.function.BiConsumer;
-import java.util.function.BooleanSupplier;
 
 /**
  * Histories of logins that are encrypted with their account's key. The time of the last login stays
  * readable, so that lists of accounts need no keys.
- *
- * @param isFinalized whether no node of 0.7 can read the store any more
  */
-record EncryptedLogins(LoginHistories stored, StoreCipher cipher, BooleanSupplier isFinalized)
+record EncryptedLogins(LoginHistories stored, AccountStore.Cipher cipher)
         implements LoginHistories {
-    /** Visits an account's value as it is stored. */
-    static void visit(AccountStore below, AccountId account, BiConsumer<Place, Octets> visitor) {
-        below.logins().find(account).ifPresent(it -> visitor.accept(place(account), it.logins()));
-    }
-
-    private static Place place(AccountId account) {
-        UUID id = account.value();
-        return Place.of(
-                Place.Kind.LOGINS,
-                account,
-                id.getMostSignificantBits(),
-                id.getLeastSignificantBits());
-    }
-
     private static StoredLogins with(StoredLogins history, Octets logins) {
         return new StoredLogins(history.version(), history.last(), logins);
     }
 
     private StoredLogins encrypt(AccountId account, StoredLogins plain) {
-        return cipher.hasKeys() && isFinalized.getAsBoolean()
-                ? with(plain, cipher.encrypt(place(account), plain.logins()))
-                : plain;
+        return with(plain, cipher.encrypt(account, Optional.empty(), plain.logins()));
     }
 
     private StoredLogins decrypt(AccountId account, StoredLogins history) {
-        return with(history, cipher.decrypt(place(account), history.logins()));
+        return with(history, cipher.decrypt(account, Optional.empty(), history.logins()));
     }
 
     @Override
@@ -77,7 +54,6 @@ record EncryptedLogins(LoginHistories stored, StoreCipher cipher, BooleanSupplie
     /** Encrypts a plain history. It keeps its version, so that no other writer has to repeat. */
     void convert(AccountId account) {
         stored.find(account)
-                .filter(it -> !StoreCipher.mayBeEncrypted(it.logins().shared()))
                 .ifPresent(plain -> {
                     StoredLogins next = encrypt(account, plain);
                     var _ =
