@@ -159,6 +159,28 @@ class KeyRecoveryTest {
         return said.toString();
     }
 
+    @Test
+    void aRetirementNamesTheAccountsThatStillNeedEarlierBackups() throws Exception {
+        try (Site site = open("a")) {
+            AccountId ada = add(site, "ada");
+            var _ = add(site, "bob");
+            Path old = backUp(site, "old");
+            lose(site, ada);
+            masters.addKey();
+            var _ = site.run(masters.rotate());
+            var _ = backUp(site, "later");
+
+            String retire = "encryption retire " + fingerprint(1);
+            String said = site.must(retire);
+            assertSays("ada: its data key is missing: do not destroy the master key", said);
+            assertFalse(said.contains("bob"), said);
+
+            site.must("encryption recover-key ada --from=" + old);
+            assertFalse(site.must(retire).contains("do not destroy"));
+            assertHas(site, "ada", "first");
+        }
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"deleted", "damaged", "wrong"})
     void aKeyReturnsFromBeforeItsMasterKeyWasRetired(String loss) throws Exception {

@@ -1,6 +1,7 @@
 package io.culver.node.admin.encryption;
 
 import io.culver.mailbox.store.DataKey;
+import io.culver.mailbox.store.Encryption;
 import io.culver.mailbox.store.KeyChain;
 import io.culver.mailbox.store.encryption.KeyForms;
 import io.culver.model.AccountId;
@@ -47,7 +48,7 @@ public record RetireKey(
         implements Operation.WithProgress<EncryptionTopic, RetireKey.Retired> {
     public static final String PATTERN = "[0-9a-f]{16}";
 
-    /** The tasks and files that a refusal names. */
+    /** The tasks and files that a refusal names, and the accounts without keys that are named. */
     private static final int NAMED = 10;
 
     public RetireKey {
@@ -60,7 +61,8 @@ public record RetireKey(
      * The progress, or the result.
      *
      * @param deleted the data keys that this call has deleted
-     * @param notes about erased accounts that stay readable somewhere, each reported once
+     * @param notes about erased accounts that stay readable somewhere, each reported once; in the
+     *     result, about accounts that lack their keys
      * @param rotated only backups that began later can do without the key
      * @param openMatters of legal holds
      * @param leftInFiles why the store's files still have old rows that the key opens
@@ -155,10 +157,31 @@ public record RetireKey(
         return new Retired(
                 true,
                 deleted,
-                List.of(),
+                keyless(topic, () -> progress.accept(soFar)),
                 hasConverted ? topic.now() : rotated,
                 topic.neighbours().openMatters().get(),
                 scrub(topic));
+    }
+
+    /** The first accounts whose keys the backups since the rotation may lack. */
+    private static List<AccountNote> keyless(EncryptionTopic topic, Runnable step) {
+        String advice =
+                "its data key is missing: do not destroy the master key before 'culver encryption recover-key' and a new backup";
+        List<AccountNote> notes = new ArrayList<>();
+        if (topic.lostKeys().lacksKey(Encryption.INSTALLATION)) {
+            notes.add(AccountNote.of(Encryption.INSTALLATION, advice));
+        }
+        topic.walks()
+                .accounts(
+                        it -> Optional.of(it).filter(_ -> topic.lostKeys().lacksKey(it.account())),
+                        batch -> {
+                            batch.stream()
+                                    .flatMap(Optional::stream)
+                                    .limit(NAMED - notes.size())
+                                    .forEach(it -> notes.add(AccountNote.of(it, advice)));
+                            step.run();
+                        });
+        return notes;
     }
 
     private KeyChain retiredIn(KeyChain chain) {
