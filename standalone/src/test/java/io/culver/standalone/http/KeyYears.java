@@ -127,6 +127,7 @@ final class KeyYears {
         }
         // The first rotation meets the rows that last only for days.
         server.advance(Duration.ofDays(month == 1 ? 0 : 31));
+        server.runRound("files"); // in a real month, expired files do not stay
         if (month % 6 == 4) {
             server.runRounds(); // they also delete the files that an erasure without a key has left
         }

@@ -279,6 +279,15 @@ final class KeyedServer implements AutoCloseable {
         });
     }
 
+    void runRound(String name) {
+        WholeAccountContract.runOnce(
+                node(),
+                node().rounds().stream()
+                        .filter(it -> it.name().equals(name))
+                        .findAny()
+                        .orElseThrow());
+    }
+
     /** Takes one pass of each slow round, none of which may fail. */
     void runRounds() {
         double before = failures();
