@@ -78,9 +78,7 @@ public interface MessageStore {
      * The ids of up to 1,000 of an account's contents after this number, ascending. Empty in a
      * store that finds contents only by their ids.
      */
-    default List<EmailId> listAfter(AccountId account, long email) {
-        return List.of();
-    }
+    List<EmailId> listAfter(AccountId account, long email);
 
     ThreadLinks threads();
 

@@ -203,6 +203,11 @@ final class CassandraMessageStore implements MessageStore {
     }
 
     @Override
+    public List<EmailId> listAfter(AccountId account, long email) {
+        return List.of();
+    }
+
+    @Override
     public ThreadLinks threads() {
         return threads;
     }

@@ -49,4 +49,9 @@ public abstract class SimpleMessageStore implements MessageStore {
     public Optional<SlimMetas> slimMetas() {
         return Optional.empty();
     }
+
+    @Override
+    public List<EmailId> listAfter(AccountId account, long email) {
+        return List.of();
+    }
 }
