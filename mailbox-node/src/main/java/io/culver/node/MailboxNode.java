@@ -18,7 +18,6 @@ import io.culver.node.admin.cluster.Upgrade;
 import io.culver.node.admin.dialogue.DialogueTopic;
 import io.culver.node.admin.direct.DirectTopic;
 import io.culver.node.admin.domain.DomainTopic;
-import io.culver.node.admin.encryption.DueEncryption;
 import io.culver.node.admin.encryption.EncryptionTopic;
 import io.culver.node.admin.expiry.ExpiryTopic;
 import io.culver.node.admin.figures.FiguresTopic;
@@ -227,15 +226,14 @@ public final class MailboxNode implements AutoCloseable {
                         settings.site(),
                         new StandbyTopic.Neighbours(access, events, tasks, transfers, past));
         holds = newHoldTopic(site);
-        var due =
-                new DueEncryption(site.plain(), settings.allowsPlainStore(), sites::servesNoUsers);
         var around =
                 new EncryptionTopic.Neighbours(
                         site::hasPlainStandby,
                         this::openMatters,
                         () -> Stream.concat(tasks.sections(), files.files().sections()),
                         process.search(),
-                        due);
+                        settings.allowsPlainStore(),
+                        sites::servesNoUsers);
         encryption = new EncryptionTopic(core, around);
         takeOver = new TakeOverTopic(core, access, events, encryption::laterRotation);
         dispatcher.checkBy(sites::check);
@@ -401,7 +399,7 @@ public final class MailboxNode implements AutoCloseable {
                 takeOver,
                 sites::servesNoUsers,
                 sites.upgrade(),
-                List.of(events.webhooks()::slowServers, encryption.neighbours().due()::findings),
+                List.of(events.webhooks()::slowServers, encryption.due()::findings),
                 () ->
                         Stream.concat(keys.missing().stream(), encryption.missing().stream())
                                 .toList());

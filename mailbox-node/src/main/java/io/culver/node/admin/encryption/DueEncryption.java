@@ -1,7 +1,6 @@
 package io.culver.node.admin.encryption;
 
 import io.culver.accounts.store.Registry;
-import io.culver.mailbox.store.Store;
 import io.culver.mailbox.store.encryption.KeyRows;
 import io.culver.model.Octets;
 import io.culver.model.probe.SickNeighbour;
@@ -39,12 +38,14 @@ public final class DueEncryption {
     private volatile State state = State.AS_WANTED;
 
     /**
+     * @param hasKeys whether this node has master keys
      * @param allowsPlain whether the operator has declared that the store may be plain
      * @param isStandby must not block
      */
-    public DueEncryption(Store store, boolean allowsPlain, BooleanSupplier isStandby) {
-        this.registry = store.accounts().registry();
-        this.hasKeys = store.hasMasterKeys();
+    public DueEncryption(
+            Registry registry, boolean hasKeys, boolean allowsPlain, BooleanSupplier isStandby) {
+        this.registry = registry;
+        this.hasKeys = hasKeys;
         this.allowsPlain = allowsPlain;
         this.isStandby = isStandby;
         check(); // the first verdict knows it already

@@ -121,7 +121,7 @@ public record EnableEncryption(
         topic.layer().mark();
         DueEncryption.mark(topic.rows().registry());
         KeyChain chain = topic.rows().begin(wanted);
-        topic.neighbours().due().check();
+        topic.due().check();
         if (!isFirst) {
             topic.lostKeys().requireNoneOfInstallationLost();
         }
@@ -135,7 +135,7 @@ public record EnableEncryption(
                         it -> addKey(topic, it, chain, isFirst),
                         batch -> progress.accept(sums.updateAndGet(it -> it.plus(batch))));
         DueEncryption.unmark(topic.rows().registry());
-        topic.neighbours().due().check();
+        topic.due().check();
         Enabled all = sums.get().plus(List.of());
         topic.convertRows(() -> progress.accept(all));
         return new Enabled(

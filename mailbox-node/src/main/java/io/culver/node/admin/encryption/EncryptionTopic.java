@@ -58,25 +58,34 @@ public final class EncryptionTopic implements Topic {
      * What it needs of other topics.
      *
      * @param openMatters the names of the matters of legal holds
+     * @param allowsPlain whether the operator has declared that the store may be plain
      */
     public record Neighbours(
             BooleanSupplier hasPlainStandby,
             Supplier<List<String>> openMatters,
             Supplier<Stream<PassingSection>> passing,
             Nodes search,
-            DueEncryption due) {}
+            boolean allowsPlain,
+            BooleanSupplier isStandby) {}
 
     private final MailboxService core;
     private final Neighbours neighbours;
     private final KeyRows rows;
     private final LostKeys lostKeys;
+    private final DueEncryption due;
     private final MultiGauge gauge;
     private volatile List<String> missing = List.of();
 
     public EncryptionTopic(MailboxService core, Neighbours neighbours) {
         this.core = core;
         this.neighbours = neighbours;
-        neighbours.due().register(core.node().meters());
+        due =
+                new DueEncryption(
+                        registry(),
+                        core.mail().store().hasMasterKeys(),
+                        neighbours.allowsPlain(),
+                        neighbours.isStandby());
+        due.register(core.node().meters());
         MasterKeys masters =
                 core.mail()
                         .store()
@@ -84,7 +93,7 @@ public final class EncryptionTopic implements Topic {
                         .map(Encryption::masterKeys)
                         .orElse(MasterKeys.NONE);
         rows = new KeyRows(registry(), masters, new SecureRandom());
-        lostKeys = new LostKeys(core.mail().store(), rows);
+        lostKeys = new LostKeys(core.mail().store(), core.accounts().store().directory(), rows);
         gauge = MultiGauge.builder("culver_missing_encryption_key").register(core.node().meters());
     }
 
@@ -113,7 +122,11 @@ public final class EncryptionTopic implements Topic {
         return lostKeys;
     }
 
-    public Neighbours neighbours() {
+    public DueEncryption due() {
+        return due;
+    }
+
+    Neighbours neighbours() {
 
         return neighbours;
     }
@@ -199,7 +212,7 @@ public final class EncryptionTopic implements Topic {
         if (!rows.masters().isEmpty()) {
             lostKeys.checkKeysInUse();
         }
-        neighbours.due().check();
+        due.check();
         Set<String> now =
                 new TreeSet<>(
                         core.mail()

@@ -23,13 +23,15 @@ final class LostKeys {
     private static final Duration BETWEEN_WALKS = Duration.ofHours(1);
 
     private final Store store;
+    private final AccountDirectory directory;
     private final KeyRows rows;
 
     /** Only for the round. */
     private Optional<LoginName> after = Optional.empty();
 
-    LostKeys(Store store, KeyRows rows) {
+    LostKeys(Store store, AccountDirectory directory, KeyRows rows) {
         this.store = store;
+        this.directory = directory;
         this.rows = rows;
     }
 
@@ -80,7 +82,7 @@ final class LostKeys {
     }
 
     private void checkPage(Pass pass) {
-        AccountDirectory.Page page = store.accounts().directory().page(after, PAGE);
+        AccountDirectory.Page page = directory.page(after, PAGE);
         after = page.next();
         if (after.isEmpty()) {
             pass.nextAfter(BETWEEN_WALKS);
