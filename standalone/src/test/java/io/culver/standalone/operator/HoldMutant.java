@@ -135,6 +135,6 @@ enum HoldMutant {
 
     /** Most rules are checked a second time as something is deleted. */
     private static Mutation unguarded() {
-        return answering("mailbox.owner.DeletionGuard", "require", "keeps", false);
+        return answering("mailbox.owner.DeletionGuard", "require", "forbidsRemoval", false);
     }
 }
