@@ -12,6 +12,7 @@ import io.culver.accounts.store.DirectoryEntry;
 import io.culver.accounts.store.Intent;
 import io.culver.accounts.store.PasswordHash;
 import io.culver.model.AccountId;
+import io.culver.model.Cause;
 import io.culver.model.GroupName;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
@@ -312,6 +313,7 @@ public final class Accounts {
     public void rename(LoginName login, LoginName next, boolean keepsOld) {
         names.checkNewLogin(next);
         DirectoryEntry found = names.entry(login);
+        mail.requireKey(found.account());
         intents.run(
                 Intent.Kind.RENAME,
                 found.account(),
@@ -415,8 +417,11 @@ public final class Accounts {
                             names.change(login, entry -> entry.withDisabled(isDisabled));
                     if (isDisabled) {
                         announce(account, AccessChange.DISABLED);
+                        // Confirmations from before count no more, even if they are not ended.
+                        Cause.MISSING_KEY.skips(() -> mail.followDisabling(account, true));
+                    } else {
+                        mail.followDisabling(account, false);
                     }
-                    mail.followDisabling(account, isDisabled);
                 };
         // Locking an intruder out must not wait for another operation.
         if (mail.followsStanding(found.account()) && intents.find(found.account()).isEmpty()) {

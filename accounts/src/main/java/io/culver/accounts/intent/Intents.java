@@ -6,6 +6,7 @@ import io.culver.accounts.store.DirectorySlice;
 import io.culver.accounts.store.Intent;
 import io.culver.accounts.store.Registry;
 import io.culver.model.AccountId;
+import io.culver.model.Cause;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
@@ -123,18 +124,18 @@ public final class Intents {
      * Fails with {@code UNAVAILABLE} if that takes too long.
      */
     public Claim claim(Intent.Kind kind, AccountId account, List<LoginName> names) {
+        boolean dropsEarlier = false;
         for (long left = IntentLimits.WAIT.dividedBy(IntentLimits.POLL); left > 0; left--) {
             Optional<IntentRows.Stored> stored = rows.find(account);
             Optional<Intent> earlier = stored.map(IntentRows.Stored::intent);
             if (earlier.isPresent() && !isFree(earlier.get())) {
                 WritePermit.current().require();
                 LockSupport.parkNanos(IntentLimits.POLL.toNanos());
-            } else if (earlier.filter(
-                            it -> it.kind() != Intent.Kind.NONE && !isResting.getAsBoolean())
-                    .isPresent()) {
-                finish(stored.orElseThrow());
+            } else if (earlier.filter(it -> it.kind() != Intent.Kind.NONE).isPresent()
+                    && !isResting.getAsBoolean()
+                    && !(dropsEarlier && kind.supersedes(earlier.get().kind()))) {
+                dropsEarlier = !finishBefore(kind, stored.orElseThrow());
             } else {
-
                 Optional<Claim> claim =
                         take(stored, Intent.of(account, kind, names, clock.instant()));
                 if (claim.isPresent()) {
@@ -145,6 +146,15 @@ public final class Intents {
         throw new MailException(
                 MailError.UNAVAILABLE,
                 "An earlier operation on the account has not ended yet: try again in a minute");
+    }
+
+    /** Returns false if a missing key keeps it from an end that a deletion does not need. */
+    private boolean finishBefore(Intent.Kind next, IntentRows.Stored earlier) {
+        if (next.supersedes(earlier.intent().kind())) {
+            return Cause.MISSING_KEY.passes(() -> finish(earlier));
+        }
+        finish(earlier);
+        return true;
     }
 
     private boolean isFree(Intent intent) {

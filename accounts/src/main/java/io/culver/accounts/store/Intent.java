@@ -58,6 +58,12 @@ public record Intent(
         /** Nothing is left to do. The row only makes a node with a slower clock wait. */
         NONE;
 
+        /** Whether it makes the rest of an interrupted operation needless. */
+        public boolean supersedes(Kind earlier) {
+            return (this == DELETE || this == DELETE_FOR_GOOD)
+                    && (earlier == RENAME || earlier == SHARING || earlier == MEMBERSHIP);
+        }
+
         /** Whether it deletes rows that a later arrival may write again. */
         public boolean deletesContents() {
             return this == DELETE_FOR_GOOD || this == ARRIVAL || this == ERASURE;

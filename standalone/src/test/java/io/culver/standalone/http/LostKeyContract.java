@@ -189,6 +189,25 @@ abstract class LostKeyContract {
     }
 
     @Test
+    void noFailedCommandKeepsAnAccountWithoutItsKeyFromItsDeletion() throws IOException {
+        AccountId ada = addWithMail(ADA);
+        var _ = addWithMail(NEIGHBOUR);
+        server.must("mailbox share %s INBOX --with=%s --rights=lr".formatted(ADA, NEIGHBOUR));
+        server.lose(ada, Loss.DELETED);
+
+        server.must("account disable " + ADA);
+        server.fails("account rename " + ADA + " eve@example.org", RECOVER);
+        assertFalse(server.must("account list").contains("eve@"));
+        server.fails("account enable " + ADA, "A key for stored mail is missing");
+        assertTrue(server.core().accounts().accounts().intents().find(ada).isPresent());
+
+        server.must("account delete " + ADA);
+        try (ImapClient guest = server.api.imap(NEIGHBOUR)) {
+            guest.command("LIST \"\" *").orThrow();
+        }
+    }
+
+    @Test
     void anErasureWithoutTheKeyDeletesAllChunks() throws IOException {
         assertErasesLargeMessage(server.add(ADA));
     }
