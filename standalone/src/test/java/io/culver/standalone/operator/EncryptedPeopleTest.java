@@ -133,6 +133,8 @@ class EncryptedPeopleTest {
             site.must(masters.enable());
 
             assertEquals(Map.of(), inBackup(site, "after", words).places(), ada.toString());
+            assertEquals(
+                    Map.of(), new Traces().words(words).inFiles(folder.resolve("after")).places());
             assertEquals("ada", find(site, "qzp"));
             assertSays("qzprogramzq", site.must("account logins ada"));
             try (ImapClient client = site.connect()) {
@@ -141,7 +143,7 @@ class EncryptedPeopleTest {
         }
     }
 
-    /** In its live rows: files keep replaced values until they are compacted. */
+    /** In its live rows. */
     private Traces inBackup(Site site, String name, List<String> words) throws IOException {
         Path data = folder.resolve(name);
         site.must("backup " + data.resolve("store"));

@@ -21,6 +21,7 @@ import io.culver.node.frame.api.Repetition;
 import io.culver.node.frame.api.Topic;
 import io.culver.proto.routing.Nodes;
 import io.culver.storage.Disk;
+import io.culver.storage.FileScrub;
 import io.culver.storage.codec.MasterKeys;
 import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.Tags;
@@ -155,7 +156,23 @@ public final class EncryptionTopic implements Topic {
 
     /** Encrypts plain rows, and gives the index of people the active key. Can be repeated. */
     void convertRows(Runnable afterBatch) {
-        layer().accountRows().beginConversion().ifPresent(it -> walks().convert(it, afterBatch));
+        layer().accountRows()
+                .beginConversion()
+                .ifPresent(it -> {
+                    walks().convert(it, afterBatch);
+                    scrubReplacedRows();
+                });
+    }
+
+    /** The next backup would copy the plain rows with the files. */
+    private void scrubReplacedRows() {
+        try {
+            disk().scrub().ifPresent(FileScrub::runOnRegistry);
+        } catch (MailException failure) {
+            log.atWarn()
+                    .addKeyValue("reason", failure.getMessage())
+                    .log("Replaced rows stay in the store's files until the next scrub");
+        }
     }
 
     Instant now() {
