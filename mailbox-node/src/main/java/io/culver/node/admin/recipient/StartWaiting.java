@@ -24,6 +24,6 @@ public record StartWaiting() implements Operation<RecipientTopic, StopWaiting.Re
 
     @Override
     public void print(StopWaiting.Remaining result, Output out) {
-        ListWaiting.explain(result.reasons()).forEach(out::text);
+        ListWaiting.explain(result.reasons()).forEach(it -> out.line("%s", it));
     }
 }

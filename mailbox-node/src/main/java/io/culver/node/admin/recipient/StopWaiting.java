@@ -29,6 +29,6 @@ public record StopWaiting() implements Operation<RecipientTopic, StopWaiting.Rem
 
     @Override
     public void print(Remaining result, Output out) {
-        ListWaiting.explain(result.reasons()).forEach(out::text);
+        ListWaiting.explain(result.reasons()).forEach(it -> out.line("%s", it));
     }
 }
