@@ -6,6 +6,7 @@ import io.culver.mailbox.store.cassandra.CassandraStore;
 import io.culver.mailbox.store.embedded.EmbeddedStore;
 import io.culver.mailbox.store.encryption.EncryptionConfig;
 import io.culver.mailbox.store.encryption.KeyRows;
+import io.culver.standalone.log.QuietLog;
 import io.culver.storage.codec.MasterKeys;
 import io.culver.storage.embedded.BackupCheck;
 import io.culver.storage.embedded.EmbeddedConfig;
@@ -54,7 +55,8 @@ public final class BackupKeys implements AutoCloseable {
         damage.forEach(progress::step);
         progress.step("reading the keys of " + backup);
         var node = new TemporaryCassandra(program, manifest.plan().partitioner());
-        try {
+        // Its lines about a new keyspace would seem to be about the running store.
+        try (var _ = new QuietLog()) {
             node.startWith(manifest.plan(), files, List.of(TABLE));
             return new BackupKeys(
                     CassandraStore.openToRestore(

@@ -198,7 +198,8 @@ final class RecoverKeyCommand implements Callable<Integer> {
 
     private MailException lacking() {
         return new MailException(
-                MailError.CANNOT, "the backup has no intact data key for it: try another backup");
+                MailError.CANNOT,
+                "the backup has no intact data key for it: try another backup of this store");
     }
 
     private static void say(PrintWriter out, String line) {

@@ -290,7 +290,7 @@ public record RetireKey(
                     .map(_ ->
                             Verdict.kept(
                                     account,
-                                    "not shredded yet: it was erased less than seven days before the rotation"));
+                                    "not shredded yet: its data were removed less than seven running days before the rotation"));
         }
         if (key.unusedSince().isEmpty() || topic.needsKey(account)) {
             throw stillNeeded(account);

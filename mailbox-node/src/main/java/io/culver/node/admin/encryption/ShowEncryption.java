@@ -159,7 +159,7 @@ public record ShowEncryption(
     private static Optional<Finding> examine(EncryptionTopic topic, DirectoryEntry account) {
         if (topic.lostKeys().lacksKey(account.account())) {
             String advice =
-                    "its data key is missing, and its mail waits: run 'culver encryption recover-key'";
+                    "its data key is missing, and its mail waits: run 'culver encryption recover-key', or 'culver site erase' if it was shredded";
             return Optional.of(new Finding(true, AccountNote.of(account, advice)));
         }
         return plainData(topic.rows().find(account.account()))
