@@ -38,7 +38,7 @@ class ScansTest {
     /** They list accounts, or work on all of them. */
     private static final Pattern OF_ALL =
             Pattern.compile(
-                    "domain recount|encryption (enable|retire)|objects (move|return)|site (demote|rescue|restore)");
+                    "domain recount|encryption (enable|retire|rotate)|objects (move|return)|site (demote|rescue|restore)");
 
     @TempDir Path folder;
 
