@@ -135,7 +135,7 @@ public record EnableEncryption(
                         it -> addKey(topic, it, chain, isFirst),
                         batch -> progress.accept(sums.updateAndGet(it -> it.plus(batch))));
         DueEncryption.unmark(topic.rows().registry());
-        topic.due().check();
+        topic.check(); // an interrupted run may have left the installation without its key
         Enabled all = sums.get().plus(List.of());
         topic.convertRows(() -> progress.accept(all));
         return new Enabled(
