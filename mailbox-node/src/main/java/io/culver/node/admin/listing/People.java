@@ -89,7 +89,32 @@ public record People(Registry registry, HostedDomains domains) implements Direct
 
     /** Removes what an interrupted deletion has left in the index. */
     void unlist(DirectoryEntry deleted) {
-        index(deleted, words(nameOf(deleted.account())), NameList::delete);
+        AccountId account = deleted.account();
+        Optional<String> name = nameOf(account);
+        index(deleted, words(name), NameList::delete);
+        String section = ListingSections.PERSON.of(account).text();
+        if (name.isEmpty()
+                && Registry.findToDelete(registry, section, account.toString()).isPresent()) {
+            unlistByScan(account);
+        }
+    }
+
+    /** For a name that is damaged, or whose key is lost. Reads the whole registry. */
+    private void unlistByScan(AccountId account) {
+        List<Registry.Row> own = new ArrayList<>();
+        Consumer<Registry.Row> noteOwn =
+                row -> {
+                    if (row.name().endsWith(" " + account) && isOfIndex(row)) {
+                        own.add(row);
+                    }
+                };
+        registry.forEach(DirectorySlice.ALL.getFirst(), DirectorySlice.ALL.getLast(), noteOwn);
+        own.forEach(registry::delete);
+    }
+
+    private static boolean isOfIndex(Registry.Row row) {
+        return ListingSections.PEOPLE.has(row.section())
+                || ListingSections.PEOPLE_OF.has(row.section());
     }
 
     @Override
