@@ -142,7 +142,7 @@ class KeyRecoveryIT {
             assertSays("ada: its data key is back", ended.output());
             assertSays("cy: not recovered from " + old, ended.output());
             assertHas(site, "ada", "first", "second");
-            assertEquals(Set.of(fingerprint(2)), KeyRecoveryTest.forms(site, ada));
+            assertEquals(Set.of(fingerprint(2)), KeyRowChecks.forms(site, ada));
         }
 
         refuseBadInput(old, later);

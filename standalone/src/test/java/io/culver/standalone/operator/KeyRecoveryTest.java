@@ -8,6 +8,8 @@ import static io.culver.standalone.operator.EncryptionContract.assertSays;
 import static io.culver.standalone.operator.EncryptionContract.deliver;
 import static io.culver.standalone.operator.EncryptionContract.erase;
 import static io.culver.standalone.operator.EncryptionContract.keyOf;
+import static io.culver.standalone.operator.KeyRowChecks.assertRefused;
+import static io.culver.standalone.operator.KeyRowChecks.forms;
 import static io.culver.standalone.operator.MasterKeyFile.fingerprint;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -20,7 +22,6 @@ import io.culver.mailbox.store.Encryption;
 import io.culver.mailbox.store.Store;
 import io.culver.mailbox.store.embedded.EmbeddedStore;
 import io.culver.mailbox.store.encryption.KeyRows;
-import io.culver.mailbox.store.encryption.codec.KeyCodec;
 import io.culver.model.AccountId;
 import io.culver.model.Octets;
 import io.culver.standalone.Commands;
@@ -122,20 +123,6 @@ class KeyRecoveryTest {
         change(
                 site,
                 store -> rows.forEach(it -> assertTrue(store.accounts().registry().delete(it))));
-    }
-
-    static Set<String> forms(Site site, AccountId account) {
-        return KeyCodec.decodeKey(account, keyOf(site, account).orElseThrow().value())
-                .forms()
-                .keySet();
-    }
-
-    static void assertRefused(Site site, AccountId account, String arguments, String cause) {
-        Optional<Registry.Row> before = keyOf(site, account);
-        Site.Ended ended = site.run("encryption recover-key " + arguments);
-        assertEquals(1, ended.exit(), ended.output());
-        assertSays(cause, ended.output());
-        assertEquals(before, keyOf(site, account));
     }
 
     private String restore(int exit, Path data, Path backup, String... options) {
