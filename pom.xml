@@ -20,6 +20,7 @@
     <module>house</module>
     <module>format.xml</module>
     <module>mail-model</module>
+    <module>runtime</module>
     <module>proto</module>
     <module>sieve</module>
     <module>testkit/cassandra</module>
@@ -112,6 +113,11 @@
       <dependency>
         <groupId>io.culver</groupId>
         <artifactId>culver-mail-model</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.culver</groupId>
+        <artifactId>culver-runtime</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -24,6 +24,10 @@
     </dependency>
     <dependency>
       <groupId>io.culver</groupId>
+      <artifactId>culver-runtime</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.culver</groupId>
       <artifactId>culver-proto</artifactId>
     </dependency>
     <dependency>

@@ -17,6 +17,10 @@
       <artifactId>culver-mail-model</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.culver</groupId>
+      <artifactId>culver-runtime</artifactId>
+    </dependency>
+    <dependency>
       <groupId>com.github.luben</groupId>
       <artifactId>zstd-jni</artifactId>
     </dependency>

@@ -53,6 +53,7 @@ class ArchitectureTest {
                         "node",
                         "http",
                         "jmap",
+                        "runtime",
                         "standalone",
                         "testkit",
                         "perf",
@@ -77,6 +78,21 @@ class ArchitectureTest {
                                 "java..",
                                 "javax.crypto..",
                                 "org.jspecify.."));
+    }
+
+    @Test
+    void theRuntimeKnowsOnlyTheModel() {
+        check(
+                noClasses()
+                        .that()
+                        .resideInAPackage("io.culver.runtime..")
+                        .should()
+                        .dependOnClassesThat(
+                                resideInAPackage("io.culver..")
+                                        .and(
+                                                resideOutsideOfPackages(
+                                                        "io.culver.runtime..",
+                                                        "io.culver.model.."))));
     }
 
     @Test
@@ -141,6 +157,7 @@ class ArchitectureTest {
                                         .and(
                                                 resideOutsideOfPackages(
                                                         "io.culver.transfer..",
+                                                        "io.culver.runtime..",
                                                         "io.culver.proto..",
                                                         "io.culver.model..",
                                                         "io.culver.mime..",

@@ -145,6 +145,7 @@ class NodeArchitectureTest {
                                                         "io.culver.http..",
                                                         "io.culver.node..",
                                                         "io.culver.proto..",
+                                                        "io.culver.runtime..",
                                                         "io.culver.model.."))));
         check(
                 noClasses()

@@ -34,7 +34,7 @@ class ThreadsTest {
      * connection has the permit, whichever thread calls ({@code OwnService}).
      */
     private static final Pattern WRITING =
-            Pattern.compile("io\\.culver\\.(storage|accounts|mailbox|node)\\..*");
+            Pattern.compile("io\\.culver\\.(runtime|storage|accounts|mailbox|node)\\..*");
 
     /** The classes that do without {@code Parallel}, by their reason. */
     private static final Map<String, List<String>> OWN_THREADS =

@@ -1,7 +1,7 @@
 package io.culver.lmtp;
 
+import io.culver.file.HandleShare;
 import io.culver.lmtp.netty.Transport;
-import io.culver.model.share.HandleShare;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelInboundHandlerAdapter;

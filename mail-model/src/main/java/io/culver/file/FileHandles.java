@@ -1,7 +1,6 @@
 package io.culver.file;
 
 import com.sun.management.UnixOperatingSystemMXBean;
-import io.culver.model.share.HandleShare;
 import java.lang.management.ManagementFactory;
 
 /**

@@ -1,7 +1,7 @@
 package io.culver.mime;
 
 import io.culver.mime.FoldedCharacters.Folded;
-import io.culver.model.share.Effort;
+import io.culver.model.Computing;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
@@ -45,7 +45,7 @@ public final class CaseFolding {
 
     /** Folds a text that is searched. */
     public static String fold(String text) {
-        Effort.giveWay();
+        Computing.giveWay();
         return foldAscii(text).orElseGet(() -> Spellings.fold(new CaseFolding(text).foldAll()));
     }
 
@@ -56,7 +56,7 @@ public final class CaseFolding {
 
     /** Folds without {@link Spellings}, as version 0.6 did. */
     public static String foldCase(String text) {
-        Effort.giveWay();
+        Computing.giveWay();
         return foldAscii(text).orElseGet(() -> new CaseFolding(text).foldAll());
     }
 
@@ -92,7 +92,7 @@ public final class CaseFolding {
         int at = 0;
         for (int count = 1; at < text.length(); count++) {
             if (count % BETWEEN_PAUSES == 0) {
-                Effort.giveWay();
+                Computing.giveWay();
             }
             int c = text.codePointAt(at);
             int next = at + Character.charCount(c);

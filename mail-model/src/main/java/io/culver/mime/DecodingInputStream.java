@@ -1,6 +1,6 @@
 package io.culver.mime;
 
-import io.culver.model.share.Effort;
+import io.culver.model.Computing;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Optional;
@@ -48,7 +48,7 @@ abstract class DecodingInputStream extends InputStream {
     /** The next encoded octet, or -1. */
     final int nextEncoded() throws IOException {
         if (at == end) {
-            Effort.giveWay();
+            Computing.giveWay();
             before += end;
             end = Math.max(0, encoded.read(block, 0, block.length));
             at = 0;

@@ -1,7 +1,7 @@
 package io.culver.mime;
 
+import io.culver.model.Computing;
 import io.culver.model.MessageMeta;
-import io.culver.model.share.Effort;
 import java.io.IOException;
 import java.io.Reader;
 import java.io.StringReader;
@@ -444,7 +444,7 @@ public final class HtmlText {
             return c;
         }
         if (at == end) {
-            Effort.giveWay();
+            Computing.giveWay();
             end = Math.max(0, in.read(block, 0, block.length));
             at = 0;
             if (end == 0) {

@@ -1,8 +1,8 @@
 package io.culver.mime;
 
+import io.culver.model.Computing;
 import io.culver.model.DataSize;
 import io.culver.model.RawText;
-import io.culver.model.share.Effort;
 import java.time.LocalDate;
 import java.util.Optional;
 
@@ -63,7 +63,7 @@ public final class MessageReader {
 
     /** Parses the next octets. Keeps no reference to the array. */
     public void accept(byte[] octets, int offset, int length) {
-        Effort.giveWay();
+        Computing.giveWay();
         int at = offset;
         int end = offset + length;
         while (at < end) {

@@ -2,7 +2,6 @@ package io.culver.file;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.culver.model.share.HandleShare;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -12,7 +12,7 @@ import io.culver.model.Secret;
 import io.culver.model.login.AppPassword;
 import io.culver.model.login.LoginClient;
 import io.culver.model.time.Clocks;
-import io.culver.storage.Parallel;
+import io.culver.runtime.Parallel;
 import java.net.InetAddress;
 import java.time.Clock;
 import java.time.Instant;

@@ -9,7 +9,7 @@ import io.culver.model.GroupName;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
-import io.culver.storage.Parallel;
+import io.culver.runtime.Parallel;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;

@@ -17,7 +17,7 @@ import io.culver.model.Actor;
 import io.culver.model.DomainName;
 import io.culver.model.GroupName;
 import io.culver.model.LoginName;
-import io.culver.storage.Parallel;
+import io.culver.runtime.Parallel;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;

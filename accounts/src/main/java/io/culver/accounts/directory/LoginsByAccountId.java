@@ -19,7 +19,7 @@ import io.culver.model.MailException;
 import io.culver.model.Octets;
 import io.culver.model.login.PastNames;
 import io.culver.model.time.Clocks;
-import io.culver.storage.Parallel;
+import io.culver.runtime.Parallel;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

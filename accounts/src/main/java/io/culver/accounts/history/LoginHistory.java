@@ -23,7 +23,7 @@ import io.culver.model.login.LoginRequest;
 import io.culver.model.login.PastAlarms;
 import io.culver.model.login.PastLogins;
 import io.culver.model.time.Clocks;
-import io.culver.storage.Parallel;
+import io.culver.runtime.Parallel;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Clock;
 import java.time.Duration;

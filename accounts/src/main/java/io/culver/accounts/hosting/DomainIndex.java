@@ -10,7 +10,7 @@ import io.culver.model.AccountId;
 import io.culver.model.DomainName;
 import io.culver.model.LoginName;
 import io.culver.model.Octets;
-import io.culver.storage.Parallel;
+import io.culver.runtime.Parallel;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Comparator;

@@ -19,7 +19,7 @@ import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.QuotaResource;
 import io.culver.model.QuotaSetting;
-import io.culver.storage.Parallel;
+import io.culver.runtime.Parallel;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,6 +1,6 @@
 package io.culver.accounts.limits;
 
-import io.culver.model.HeapShare;
+import io.culver.runtime.memory.HeapShare;
 import java.time.Duration;
 
 /** The bounds of login histories, with their reasons. */

@@ -1,6 +1,6 @@
 package io.culver.accounts.store;
 
-import io.culver.storage.WritePermit;
+import io.culver.runtime.WritePermit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

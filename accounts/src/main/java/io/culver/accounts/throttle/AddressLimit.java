@@ -1,10 +1,10 @@
 package io.culver.accounts.throttle;
 
-import io.culver.model.HeapShare;
 import io.culver.model.login.DelayedLogins;
 import io.culver.model.login.LoginDelay;
 import io.culver.model.login.ThrottleLimits;
 import io.culver.model.time.Clocks;
+import io.culver.runtime.memory.HeapShare;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;

@@ -1,6 +1,5 @@
 package io.culver.accounts.throttle;
 
-import io.culver.model.HeapShare;
 import io.culver.model.LoginName;
 import io.culver.model.Network;
 import io.culver.model.Secret;
@@ -10,6 +9,7 @@ import io.culver.model.login.LoginAttempt.Outcome;
 import io.culver.model.login.LoginDelay;
 import io.culver.model.login.ThrottleLimits;
 import io.culver.model.time.Clocks;
+import io.culver.runtime.memory.HeapShare;
 import java.net.InetAddress;
 import java.time.Clock;
 import java.time.Duration;

@@ -2,8 +2,8 @@ package io.culver.http.netty;
 
 import io.culver.http.web.HttpLimits;
 import io.culver.http.web.Site;
-import io.culver.model.HeapShare;
 import io.culver.model.Network;
+import io.culver.runtime.memory.HeapShare;
 import io.micronaut.context.ApplicationContext;
 import io.micronaut.http.server.netty.NettyEmbeddedServer;
 import io.micronaut.http.server.netty.NettyEmbeddedServerFactory;

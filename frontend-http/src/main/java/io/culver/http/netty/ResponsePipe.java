@@ -2,8 +2,8 @@ package io.culver.http.netty;
 
 import io.culver.http.web.Response;
 import io.culver.model.Octets;
-import io.culver.model.share.Effort;
-import io.culver.model.share.TransferMemory;
+import io.culver.runtime.memory.TransferMemory;
+import io.culver.runtime.schedule.Effort;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFutureListener;
 import java.io.IOException;

@@ -1,6 +1,7 @@
 package io.culver.imap.admission;
 
 import io.culver.file.FileHandles;
+import io.culver.file.HandleShare;
 import io.culver.imap.limits.ClientLimit;
 import io.culver.imap.limits.FrontendLimits;
 import io.culver.imap.limits.LimitHits;
@@ -8,7 +9,6 @@ import io.culver.model.LoginName;
 import io.culver.model.Secret;
 import io.culver.model.login.LoginAttempt;
 import io.culver.model.login.ThrottleLimits;
-import io.culver.model.share.HandleShare;
 import java.net.InetAddress;
 import java.time.Clock;
 import java.util.Optional;

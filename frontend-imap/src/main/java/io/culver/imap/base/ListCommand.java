@@ -13,7 +13,7 @@ import io.culver.imap.protocol.State;
 import io.culver.imap.wire.ArgumentReader;
 import io.culver.model.ListedMailbox;
 import io.culver.model.SpecialUse;
-import io.culver.model.share.Effort;
+import io.culver.runtime.schedule.Effort;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

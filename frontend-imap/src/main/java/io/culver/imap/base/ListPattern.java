@@ -2,7 +2,7 @@ package io.culver.imap.base;
 
 import io.culver.imap.wire.ArgumentReader;
 import io.culver.model.Normalization;
-import io.culver.model.share.Effort;
+import io.culver.runtime.schedule.Effort;
 import java.text.Normalizer;
 import java.util.Optional;
 import java.util.regex.MatchResult;

@@ -8,11 +8,11 @@ import io.culver.model.AppendResult;
 import io.culver.model.DataSize;
 import io.culver.model.Flags;
 import io.culver.model.InternalDate;
-import io.culver.model.share.TransferMemory;
 import io.culver.proto.ResultCodec;
 import io.culver.proto.client.AppendCall;
 import io.culver.proto.mailbox.v1.AppendResponse;
 import io.culver.proto.mailbox.v1.SinceResponse;
+import io.culver.runtime.memory.TransferMemory;
 import java.util.Optional;
 import java.util.function.Consumer;
 

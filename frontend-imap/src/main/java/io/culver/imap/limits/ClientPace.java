@@ -1,6 +1,6 @@
 package io.culver.imap.limits;
 
-import io.culver.model.share.TransferMemory;
+import io.culver.runtime.memory.TransferMemory;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;

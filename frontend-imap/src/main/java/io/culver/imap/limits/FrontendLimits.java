@@ -1,7 +1,7 @@
 package io.culver.imap.limits;
 
 import io.culver.model.DataSize;
-import io.culver.model.HeapShare;
+import io.culver.runtime.memory.HeapShare;
 import java.time.Duration;
 
 /**

@@ -5,7 +5,7 @@ import io.culver.imap.limits.ClientPace;
 import io.culver.imap.limits.FrontendLimits;
 import io.culver.imap.limits.LimitHits;
 import io.culver.imap.session.DisconnectedException;
-import io.culver.model.share.TransferMemory;
+import io.culver.runtime.memory.TransferMemory;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;

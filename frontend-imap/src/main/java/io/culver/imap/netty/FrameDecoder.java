@@ -13,7 +13,7 @@ import io.culver.imap.protocol.Status;
 import io.culver.imap.session.Input;
 import io.culver.imap.wire.Frame;
 import io.culver.imap.wire.FrameOctets;
-import io.culver.model.share.TransferMemory;
+import io.culver.runtime.memory.TransferMemory;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;

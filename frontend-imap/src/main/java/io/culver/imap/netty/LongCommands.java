@@ -2,7 +2,7 @@ package io.culver.imap.netty;
 
 import io.culver.imap.limits.FrontendLimits;
 import io.culver.imap.wire.FrameOctets;
-import io.culver.model.share.TransferMemory;
+import io.culver.runtime.memory.TransferMemory;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import java.util.Objects;

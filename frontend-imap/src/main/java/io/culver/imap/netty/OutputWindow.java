@@ -2,7 +2,7 @@ package io.culver.imap.netty;
 
 import io.culver.imap.limits.ClientPace;
 import io.culver.imap.limits.FrontendLimits;
-import io.culver.model.share.TransferMemory;
+import io.culver.runtime.memory.TransferMemory;
 import io.netty.channel.Channel;
 import io.netty.channel.WriteBufferWaterMark;
 import java.util.ArrayList;

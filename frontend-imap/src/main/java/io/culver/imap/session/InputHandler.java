@@ -11,7 +11,7 @@ import io.culver.imap.protocol.Session;
 import io.culver.imap.protocol.State;
 import io.culver.imap.protocol.Status;
 import io.culver.imap.wire.ResponseWriter;
-import io.culver.model.share.Effort;
+import io.culver.runtime.schedule.Effort;
 import java.util.Optional;
 
 /**

@@ -14,7 +14,7 @@ import io.culver.model.ModifiedUtf7;
 import io.culver.model.NameForm;
 import io.culver.model.RawText;
 import io.culver.model.Secret;
-import io.culver.model.share.Effort;
+import io.culver.runtime.schedule.Effort;
 import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
 import java.util.ArrayList;

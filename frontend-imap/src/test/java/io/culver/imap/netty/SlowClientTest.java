@@ -12,7 +12,7 @@ import io.culver.imap.host.RawTls;
 import io.culver.imap.host.ScratchCertificate;
 import io.culver.imap.limits.FrontendLimits;
 import io.culver.imap.limits.Timeouts;
-import io.culver.model.share.TransferMemory;
+import io.culver.runtime.memory.TransferMemory;
 import io.culver.testkit.AttachedFile;
 import io.culver.testkit.imap.ImapClient;
 import io.culver.testkit.imap.ResponseLine;

@@ -2,7 +2,7 @@ package io.culver.jmap.core;
 
 import io.culver.model.MailException;
 import io.culver.model.email.SetError;
-import io.culver.model.share.Effort;
+import io.culver.runtime.schedule.Effort;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;

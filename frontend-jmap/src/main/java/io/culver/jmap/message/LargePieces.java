@@ -1,6 +1,6 @@
 package io.culver.jmap.message;
 
-import io.culver.model.share.TransferMemory;
+import io.culver.runtime.memory.TransferMemory;
 import java.util.Optional;
 
 /**

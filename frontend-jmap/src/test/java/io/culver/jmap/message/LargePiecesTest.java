@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.model.DataSize;
-import io.culver.model.share.TransferMemory;
+import io.culver.runtime.memory.TransferMemory;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;

@@ -1,6 +1,6 @@
 package io.culver.lmtp.limits;
 
-import io.culver.model.HeapShare;
+import io.culver.runtime.memory.HeapShare;
 import java.time.Duration;
 
 /** The bounds of LMTP sessions. */

@@ -1,13 +1,13 @@
 package io.culver.lmtp.netty;
 
 import io.culver.file.FileHandles;
+import io.culver.file.HandleShare;
 import io.culver.lmtp.limits.LmtpLimits;
 import io.culver.lmtp.protocol.Reply;
 import io.culver.lmtp.session.LmtpSession;
 import io.culver.lmtp.session.SessionContext;
 import io.culver.model.BindFailure;
 import io.culver.model.Network;
-import io.culver.model.share.HandleShare;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.buffer.Unpooled;

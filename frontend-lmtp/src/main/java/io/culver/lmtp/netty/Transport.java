@@ -1,6 +1,6 @@
 package io.culver.lmtp.netty;
 
-import io.culver.model.share.HandleShare;
+import io.culver.file.HandleShare;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler;
 import java.net.InetAddress;

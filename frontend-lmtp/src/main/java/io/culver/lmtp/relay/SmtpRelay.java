@@ -3,7 +3,7 @@ package io.culver.lmtp.relay;
 import io.culver.lmtp.store.Content;
 import io.culver.lmtp.store.ShortContent;
 import io.culver.model.PortableAddresses;
-import io.culver.model.probe.SlowCalls;
+import io.culver.runtime.probe.SlowCalls;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

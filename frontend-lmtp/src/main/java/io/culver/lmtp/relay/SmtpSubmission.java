@@ -6,7 +6,7 @@ import io.culver.model.MailException;
 import io.culver.model.email.MailEnvelope;
 import io.culver.model.email.SetError;
 import io.culver.model.email.SubmissionRelay;
-import io.culver.model.probe.SlowCalls;
+import io.culver.runtime.probe.SlowCalls;
 import java.io.InputStream;
 import java.time.Duration;
 import java.util.LinkedHashMap;

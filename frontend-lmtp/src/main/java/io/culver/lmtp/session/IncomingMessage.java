@@ -2,6 +2,7 @@ package io.culver.lmtp.session;
 
 import io.culver.file.FailedWrites;
 import io.culver.file.FileHandles;
+import io.culver.file.HandleShare;
 import io.culver.file.TemporaryDirectory;
 import io.culver.file.TemporaryFile;
 import io.culver.file.Volume;
@@ -11,7 +12,6 @@ import io.culver.lmtp.protocol.Reply;
 import io.culver.lmtp.store.Content;
 import io.culver.model.DataSize;
 import io.culver.model.Sha256;
-import io.culver.model.share.HandleShare;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -1,9 +1,9 @@
 package io.culver.lmtp.socket;
 
 import io.culver.file.FileHandles;
+import io.culver.file.HandleShare;
 import io.culver.lmtp.limits.QuestionLimits;
 import io.culver.model.BindFailure;
-import io.culver.model.share.HandleShare;
 import io.culver.proto.client.Backoff;
 import java.io.IOException;
 import java.io.UncheckedIOException;

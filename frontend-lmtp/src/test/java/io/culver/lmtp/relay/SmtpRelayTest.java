@@ -9,7 +9,7 @@ import io.culver.lmtp.store.ShortContent;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.privacy.PrivateNetworks;
-import io.culver.model.probe.SlowCalls;
+import io.culver.runtime.probe.SlowCalls;
 import io.culver.testkit.net.SmtpSink;
 import jakarta.mail.Multipart;
 import jakarta.mail.Session;

@@ -3,8 +3,8 @@ package io.culver.mime.text;
 import io.culver.mime.CaseFolding;
 import io.culver.mime.LinkTokens;
 import io.culver.mime.UnicodeCasemap;
+import io.culver.model.Computing;
 import io.culver.model.SearchCriteria;
-import io.culver.model.share.Effort;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -44,7 +44,7 @@ public final class FoldedMail {
 
     /** Whether the message matches a search for text. */
     public boolean contains(SearchCriteria.OfText wanted) {
-        Effort.giveWay();
+        Computing.giveWay();
         String text = foldingOfWanted.apply(wanted.text());
         return switch (wanted) {
             case SearchCriteria.Header(var name, _) -> isInHeader(folding.apply(name), text);

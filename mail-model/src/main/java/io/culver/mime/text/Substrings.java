@@ -1,6 +1,6 @@
 package io.culver.mime.text;
 
-import io.culver.model.share.Effort;
+import io.culver.model.Computing;
 import java.util.BitSet;
 
 /** Searches a text for a part, in a time that is linear in their lengths. */
@@ -24,7 +24,7 @@ public final class Substrings {
 
     /** The offsets at which a part that is not empty begins, also where it overlaps itself. */
     public static BitSet starts(String text, String part) {
-        Effort.giveWay();
+        Computing.giveWay();
         return starts(text, part, Integer.MAX_VALUE);
     }
 

@@ -1,8 +1,8 @@
 package io.culver.model.privacy;
 
 import io.culver.model.Network;
-import io.culver.model.probe.SickNeighbour;
-import io.culver.model.probe.SickNeighbour.Kind;
+import io.culver.model.SickNeighbour;
+import io.culver.model.SickNeighbour.Kind;
 import io.culver.model.time.Clocks;
 import java.io.IOException;
 import java.net.InetAddress;

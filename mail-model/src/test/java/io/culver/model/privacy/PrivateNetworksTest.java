@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.model.Network;
-import io.culver.model.probe.SickNeighbour;
-import io.culver.model.probe.SickNeighbour.Kind;
+import io.culver.model.SickNeighbour;
+import io.culver.model.SickNeighbour.Kind;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.time.Instant;

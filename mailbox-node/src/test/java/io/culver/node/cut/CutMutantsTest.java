@@ -19,7 +19,7 @@ import io.culver.mailbox.store.Store;
 import io.culver.model.AccountId;
 import io.culver.model.Octets;
 import io.culver.node.feature.standby.Hook;
-import io.culver.storage.WritePermit;
+import io.culver.runtime.WritePermit;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;

@@ -43,7 +43,7 @@ import io.culver.node.frame.api.Sensors;
 import io.culver.node.frame.api.Surroundings;
 import io.culver.proto.log.LogFacts;
 import io.culver.proto.routing.Nodes;
-import io.culver.storage.WritePermit;
+import io.culver.runtime.WritePermit;
 import io.culver.storage.codec.SealingKeys;
 import io.grpc.Channel;
 import io.grpc.ClientInterceptors;

@@ -8,7 +8,7 @@ import io.culver.model.BlobId;
 import io.culver.model.ContentRange;
 import io.culver.model.EmailId;
 import io.culver.model.Octets;
-import io.culver.storage.Parallel;
+import io.culver.runtime.Parallel;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -9,7 +9,7 @@ import io.culver.model.AccountId;
 import io.culver.model.EmailId;
 import io.culver.model.MetaPart;
 import io.culver.model.Octets;
-import io.culver.storage.Parallel;
+import io.culver.runtime.Parallel;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;

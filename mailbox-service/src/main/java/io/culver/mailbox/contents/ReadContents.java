@@ -18,7 +18,7 @@ import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Octets;
 import io.culver.model.Span;
-import io.culver.storage.Parallel;
+import io.culver.runtime.Parallel;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -5,7 +5,7 @@ import io.culver.mailbox.limits.MailboxLimits;
 import io.culver.model.ContentRange;
 import io.culver.model.MailException;
 import io.culver.model.Octets;
-import io.culver.storage.Parallel;
+import io.culver.runtime.Parallel;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

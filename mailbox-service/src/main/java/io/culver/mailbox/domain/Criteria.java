@@ -5,7 +5,7 @@ import io.culver.model.ModSeq;
 import io.culver.model.SearchCriteria;
 import io.culver.model.SearchCriteria.DateOf;
 import io.culver.model.UidSet;
-import io.culver.model.share.Effort;
+import io.culver.runtime.schedule.Effort;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.BitSet;

@@ -14,7 +14,7 @@ import io.culver.model.MailboxName;
 import io.culver.model.NamespaceNames;
 import io.culver.model.Right;
 import io.culver.model.Rights;
-import io.culver.model.share.Effort;
+import io.culver.runtime.schedule.Effort;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;

@@ -44,7 +44,7 @@ import io.culver.proto.mailbox.v1.WatchRequest;
 import io.culver.proto.mailbox.v1.WatchResponse;
 import io.culver.proto.server.CallingFrontEnd;
 import io.culver.proto.server.Unary;
-import io.culver.storage.Parallel;
+import io.culver.runtime.Parallel;
 import io.grpc.stub.StreamObserver;
 import java.util.List;
 import java.util.Optional;

@@ -3,7 +3,7 @@ package io.culver.mailbox.grpc;
 import com.google.protobuf.MessageLite;
 import io.culver.mailbox.limits.MailboxLimit;
 import io.culver.mailbox.limits.WorkLimits;
-import io.culver.model.share.TransferMemory;
+import io.culver.runtime.memory.TransferMemory;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ServerCallStreamObserver;

@@ -21,7 +21,7 @@ import io.culver.proto.mailbox.v1.ResumeReceiversRequest;
 import io.culver.proto.mailbox.v1.SweepRequest;
 import io.culver.proto.mailbox.v1.SweepingGrpc;
 import io.culver.proto.routing.Nodes;
-import io.culver.storage.Parallel;
+import io.culver.runtime.Parallel;
 import io.grpc.StatusRuntimeException;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -2,9 +2,9 @@ package io.culver.mailbox.grpc;
 
 import com.google.protobuf.MessageLite;
 import io.culver.mailbox.work.Step;
-import io.culver.model.share.Effort;
 import io.culver.proto.server.Streams;
-import io.culver.storage.Parallel;
+import io.culver.runtime.Parallel;
+import io.culver.runtime.schedule.Effort;
 import io.grpc.Context;
 import io.grpc.stub.StreamObserver;
 import java.util.concurrent.Executor;

@@ -4,7 +4,7 @@ import io.culver.mailbox.owner.AccountOwners;
 import io.culver.model.AccountId;
 import io.culver.model.MailException;
 import io.culver.proto.routing.Routes;
-import io.culver.storage.Parallel;
+import io.culver.runtime.Parallel;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -1,11 +1,11 @@
 package io.culver.mailbox.handover;
 
-import io.culver.model.probe.Delays;
-import io.culver.model.probe.Ejection;
-import io.culver.model.probe.Slowness;
 import io.culver.proto.routing.NodeCondition;
 import io.culver.proto.routing.StoreCondition;
 import io.culver.proto.routing.Weight;
+import io.culver.runtime.probe.Delays;
+import io.culver.runtime.probe.Ejection;
+import io.culver.runtime.probe.Slowness;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -3,7 +3,7 @@ package io.culver.mailbox.ingest;
 import io.culver.mailbox.limits.MailboxLimits;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
-import io.culver.storage.Parallel;
+import io.culver.runtime.Parallel;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;

@@ -1,8 +1,8 @@
 package io.culver.mailbox.limits;
 
 import io.culver.model.DataSize;
-import io.culver.model.HeapShare;
 import io.culver.proto.chunk.ChunkCodec;
+import io.culver.runtime.memory.HeapShare;
 import java.time.Duration;
 
 /**

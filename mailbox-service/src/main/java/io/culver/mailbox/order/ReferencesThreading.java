@@ -1,6 +1,6 @@
 package io.culver.mailbox.order;
 
-import io.culver.model.share.Effort;
+import io.culver.runtime.schedule.Effort;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

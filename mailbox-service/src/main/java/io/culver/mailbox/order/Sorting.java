@@ -4,7 +4,7 @@ import io.culver.model.Relevancy;
 import io.culver.model.SortCriterion;
 import io.culver.model.SortKey;
 import io.culver.model.SortOrder;
-import io.culver.model.share.Effort;
+import io.culver.runtime.schedule.Effort;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;

@@ -10,7 +10,7 @@ import io.culver.model.Life;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.ModSeq;
-import io.culver.storage.Parallel;
+import io.culver.runtime.Parallel;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;

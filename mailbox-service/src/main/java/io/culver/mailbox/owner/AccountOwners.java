@@ -17,7 +17,7 @@ import io.culver.model.MailException;
 import io.culver.model.ModSeq;
 import io.culver.model.Quota;
 import io.culver.model.QuotaLimits;
-import io.culver.storage.Parallel;
+import io.culver.runtime.Parallel;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -9,7 +9,7 @@ import io.culver.model.Attempt;
 import io.culver.model.EmailId;
 import io.culver.model.OpId;
 import io.culver.model.time.Clocks;
-import io.culver.storage.WritePermit;
+import io.culver.runtime.WritePermit;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.culver.mailbox.owner;
 
-import io.culver.storage.WritePermit;
+import io.culver.runtime.WritePermit;
 import io.grpc.Context;
 import io.grpc.Metadata;
 import java.io.ByteArrayInputStream;

@@ -12,7 +12,7 @@ import io.culver.model.MailException;
 import io.culver.model.Origin;
 import io.culver.model.time.Clocks;
 import io.culver.proto.log.LogFacts;
-import io.culver.storage.WritePermit;
+import io.culver.runtime.WritePermit;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

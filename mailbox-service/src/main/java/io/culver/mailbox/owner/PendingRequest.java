@@ -10,7 +10,7 @@ import io.culver.model.MailException;
 import io.culver.model.Origin;
 import io.culver.model.UidSet;
 import io.culver.proto.log.LogFacts;
-import io.culver.storage.WritePermit;
+import io.culver.runtime.WritePermit;
 import io.opentelemetry.context.Context;
 import java.time.Instant;
 import java.util.List;

@@ -21,7 +21,7 @@ import io.culver.model.Uid;
 import io.culver.model.email.EmailQuery;
 import io.culver.model.email.EmailRow;
 import io.culver.model.email.EmailState;
-import io.culver.model.share.Effort;
+import io.culver.runtime.schedule.Effort;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;

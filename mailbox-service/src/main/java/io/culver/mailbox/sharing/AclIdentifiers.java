@@ -30,7 +30,7 @@ import io.culver.model.Right;
 import io.culver.model.Rights;
 import io.culver.model.login.PastNames;
 import io.culver.proto.log.AuditLine;
-import io.culver.storage.Parallel;
+import io.culver.runtime.Parallel;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -9,7 +9,7 @@ import io.culver.model.AccountId;
 import io.culver.model.Actor;
 import io.culver.model.ListedMailbox;
 import io.culver.model.MailException;
-import io.culver.storage.Parallel;
+import io.culver.runtime.Parallel;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -4,7 +4,7 @@ import io.culver.accounts.store.DirectorySlice;
 import io.culver.mailbox.limits.ReceiverLimits;
 import io.culver.model.AccountId;
 import io.culver.model.ModSeq;
-import io.culver.storage.Parallel;
+import io.culver.runtime.Parallel;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -19,7 +19,7 @@ import io.culver.model.NameForm;
 import io.culver.model.QuotaResource;
 import io.culver.model.QuotaSetting;
 import io.culver.model.SpecialUse;
-import io.culver.storage.Parallel;
+import io.culver.runtime.Parallel;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

@@ -4,7 +4,7 @@ import io.culver.mailbox.limits.MailboxLimits;
 import io.culver.model.AccountId;
 import io.culver.model.MailException;
 import io.culver.model.ModSeq;
-import io.culver.storage.Parallel;
+import io.culver.runtime.Parallel;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.Executor;

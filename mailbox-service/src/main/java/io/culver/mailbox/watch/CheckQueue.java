@@ -5,7 +5,7 @@ import io.culver.mailbox.work.Step;
 import io.culver.model.AccountId;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
-import io.culver.storage.Parallel;
+import io.culver.runtime.Parallel;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;

@@ -7,7 +7,7 @@ import io.culver.mailbox.search.TextSearch.Answer;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.ModSeq;
-import io.culver.model.probe.SecondRequests;
+import io.culver.runtime.probe.SecondRequests;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -25,7 +25,7 @@ import io.culver.proto.mailbox.v1.SortRequest;
 import io.culver.proto.mailbox.v1.SortResponse;
 import io.culver.proto.mailbox.v1.ThreadRequest;
 import io.culver.proto.mailbox.v1.ThreadResponse;
-import io.culver.storage.Parallel;
+import io.culver.runtime.Parallel;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package io.culver.proto.routing;
 
-import io.culver.model.probe.Delays;
-import io.culver.model.probe.SickNeighbour;
-import io.culver.model.probe.Slowness;
+import io.culver.model.SickNeighbour;
+import io.culver.runtime.probe.Delays;
+import io.culver.runtime.probe.Slowness;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package io.culver.proto.routing;
 
-import io.culver.model.probe.Slowness;
 import io.culver.proto.routing.RendezvousBalancer.Candidate;
+import io.culver.runtime.probe.Slowness;
 import io.grpc.ConnectivityState;
 import io.grpc.LoadBalancer.PickResult;
 import io.grpc.LoadBalancer.PickSubchannelArgs;

@@ -1,12 +1,12 @@
 package io.culver.proto.routing;
 
-import io.culver.model.probe.Delays;
-import io.culver.model.probe.SickNeighbour;
-import io.culver.model.probe.Slowness;
+import io.culver.model.SickNeighbour;
 import io.culver.proto.log.LogText;
 import io.culver.proto.mailbox.v1.ProbeRequest;
 import io.culver.proto.mailbox.v1.ProbeResponse;
 import io.culver.proto.mailbox.v1.ProbesGrpc;
+import io.culver.runtime.probe.Delays;
+import io.culver.runtime.probe.Slowness;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.time.Duration;

@@ -1,11 +1,11 @@
 package io.culver.proto.routing;
 
 import com.google.protobuf.ByteString;
-import io.culver.model.probe.Delays;
-import io.culver.model.probe.Slowness;
 import io.culver.proto.mailbox.v1.ProbeRequest;
 import io.culver.proto.mailbox.v1.ProbeResponse;
 import io.culver.proto.mailbox.v1.ProbesGrpc;
+import io.culver.runtime.probe.Delays;
+import io.culver.runtime.probe.Slowness;
 import io.grpc.Channel;
 import io.grpc.Context;
 import io.grpc.stub.ClientCallStreamObserver;

@@ -6,8 +6,8 @@ import static io.grpc.ConnectivityState.READY;
 import static io.grpc.ConnectivityState.SHUTDOWN;
 import static io.grpc.ConnectivityState.TRANSIENT_FAILURE;
 
-import io.culver.model.probe.Slowness;
 import io.culver.proto.mailbox.v1.ProbeRequest;
+import io.culver.runtime.probe.Slowness;
 import io.grpc.ConnectivityState;
 import io.grpc.ConnectivityStateInfo;
 import io.grpc.EquivalentAddressGroup;

@@ -2,8 +2,8 @@ package io.culver.proto.routing;
 
 import io.culver.model.AccountId;
 import io.culver.model.Release;
+import io.culver.model.SickNeighbour;
 import io.culver.model.privacy.PrivateNetworks;
-import io.culver.model.probe.SickNeighbour;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.HashSet;

@@ -1,7 +1,7 @@
 package io.culver.proto.routing;
 
-import io.culver.model.probe.SickNeighbour;
-import io.culver.model.probe.SickNeighbour.Kind;
+import io.culver.model.SickNeighbour;
+import io.culver.model.SickNeighbour.Kind;
 import java.util.List;
 import java.util.stream.Stream;
 

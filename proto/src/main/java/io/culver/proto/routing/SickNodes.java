@@ -1,8 +1,8 @@
 package io.culver.proto.routing;
 
-import io.culver.model.probe.Delays;
-import io.culver.model.probe.Outliers;
-import io.culver.model.probe.Slowness;
+import io.culver.runtime.probe.Delays;
+import io.culver.runtime.probe.Outliers;
+import io.culver.runtime.probe.Slowness;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.culver.proto.routing;
 
-import io.culver.model.probe.Delays;
 import io.culver.proto.mailbox.v1.ProbeResponse;
+import io.culver.runtime.probe.Delays;
 import java.time.Duration;
 
 /**

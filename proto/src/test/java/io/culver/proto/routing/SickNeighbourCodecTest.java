@@ -2,8 +2,8 @@ package io.culver.proto.routing;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.culver.model.probe.SickNeighbour;
-import io.culver.model.probe.SickNeighbour.Kind;
+import io.culver.model.SickNeighbour;
+import io.culver.model.SickNeighbour.Kind;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -1,10 +1,10 @@
 package io.culver.search.limits;
 
 import io.culver.model.DataSize;
-import io.culver.model.HeapShare;
 import io.culver.model.LimitException;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
+import io.culver.runtime.memory.HeapShare;
 import java.time.Duration;
 
 /**

@@ -1,6 +1,6 @@
 package io.culver.standalone.backup;
 
-import io.culver.storage.Parallel;
+import io.culver.runtime.Parallel;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;

@@ -13,7 +13,7 @@ import io.culver.model.AccountId;
 import io.culver.model.LoginName;
 import io.culver.node.admin.encryption.DueEncryption;
 import io.culver.node.admin.encryption.EncryptionStart;
-import io.culver.storage.Parallel;
+import io.culver.runtime.Parallel;
 import io.culver.storage.embedded.BackupCheck;
 import io.culver.storage.embedded.Relatives;
 import java.io.IOException;

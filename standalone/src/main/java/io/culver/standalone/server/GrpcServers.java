@@ -1,8 +1,8 @@
 package io.culver.standalone.server;
 
 import io.culver.file.FileHandles;
+import io.culver.file.HandleShare;
 import io.culver.model.BindFailure;
-import io.culver.model.share.HandleShare;
 import io.culver.proto.client.CallLimits;
 import io.culver.proto.client.StoppingNodes;
 import io.culver.proto.mailbox.v1.ProbesGrpc;

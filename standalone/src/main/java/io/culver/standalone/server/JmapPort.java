@@ -1,6 +1,7 @@
 package io.culver.standalone.server;
 
 import io.culver.file.FileHandles;
+import io.culver.file.HandleShare;
 import io.culver.http.netty.HttpPort;
 import io.culver.http.web.HttpLimits;
 import io.culver.imap.ImapFrontend;
@@ -9,8 +10,7 @@ import io.culver.jmap.JmapFrontend;
 import io.culver.jmap.OauthDiscovery;
 import io.culver.model.BindFailure;
 import io.culver.model.DataSize;
-import io.culver.model.HeapShare;
-import io.culver.model.share.HandleShare;
+import io.culver.runtime.memory.HeapShare;
 import io.culver.standalone.config.ConfigurationException;
 import io.culver.standalone.config.JmapSettings;
 import io.culver.standalone.config.Settings;

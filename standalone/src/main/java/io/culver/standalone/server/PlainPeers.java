@@ -1,8 +1,8 @@
 package io.culver.standalone.server;
 
+import io.culver.model.SickNeighbour.Kind;
 import io.culver.model.privacy.Peer;
 import io.culver.model.privacy.PrivateNetworks;
-import io.culver.model.probe.SickNeighbour.Kind;
 import io.culver.standalone.config.Role;
 import io.culver.standalone.config.Settings;
 import io.micrometer.core.instrument.Gauge;

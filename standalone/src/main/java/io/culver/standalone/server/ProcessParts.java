@@ -1,11 +1,11 @@
 package io.culver.standalone.server;
 
 import io.culver.model.privacy.PrivateNetworks;
-import io.culver.model.probe.SlowCalls;
-import io.culver.model.share.ProcessorShares;
 import io.culver.proto.routing.Introduction;
 import io.culver.proto.routing.Nodes;
 import io.culver.proto.trust.ProcessRole;
+import io.culver.runtime.probe.SlowCalls;
+import io.culver.runtime.schedule.ProcessorShares;
 import io.culver.standalone.config.Role;
 import io.culver.standalone.config.Settings;
 import io.micrometer.core.instrument.MeterRegistry;

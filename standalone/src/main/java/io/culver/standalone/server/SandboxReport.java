@@ -1,6 +1,6 @@
 package io.culver.standalone.server;
 
-import io.culver.model.probe.SickNeighbour;
+import io.culver.model.SickNeighbour;
 import io.culver.search.extract.SandboxTrial;
 import io.culver.search.extract.sandbox.Confinement;
 import io.culver.standalone.config.SearchSettings;

@@ -1,7 +1,7 @@
 package io.culver.standalone.server;
 
-import io.culver.model.share.ProcessorShares;
-import io.culver.model.share.TransferMemory;
+import io.culver.runtime.memory.TransferMemory;
+import io.culver.runtime.schedule.ProcessorShares;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;

@@ -4,7 +4,7 @@ import static io.culver.testkit.Eventually.eventually;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.culver.model.share.TransferMemory;
+import io.culver.runtime.memory.TransferMemory;
 import io.culver.testkit.imap.ImapClient;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

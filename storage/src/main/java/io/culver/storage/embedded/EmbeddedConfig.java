@@ -1,7 +1,7 @@
 package io.culver.storage.embedded;
 
 import io.culver.model.DataSize;
-import io.culver.model.HeapShare;
+import io.culver.runtime.memory.HeapShare;
 import java.nio.file.Path;
 import java.time.Duration;
 

@@ -9,7 +9,7 @@ import io.culver.accounts.source.Outage;
 import io.culver.accounts.source.oidc.ProviderRequests.WrongResponse;
 import io.culver.model.SignOnRefusal;
 import io.culver.model.time.Clocks;
-import io.culver.storage.Parallel;
+import io.culver.runtime.Parallel;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpRequest;

@@ -15,7 +15,7 @@ import io.culver.model.AccountId;
 import io.culver.model.LoginName;
 import io.culver.model.QuotaResource;
 import io.culver.model.QuotaSetting;
-import io.culver.storage.WritePermit;
+import io.culver.runtime.WritePermit;
 import io.culver.storage.cassandra.CasOutcome;
 import java.time.Instant;
 import java.util.Collection;

@@ -8,7 +8,7 @@ import io.culver.model.AccountId;
 import io.culver.model.LoginName;
 import io.culver.model.QuotaResource;
 import io.culver.model.QuotaSetting;
-import io.culver.storage.WritePermit;
+import io.culver.runtime.WritePermit;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Comparator;

@@ -4,7 +4,7 @@ import io.culver.accounts.store.CredentialStore;
 import io.culver.accounts.store.StoredCredential;
 import io.culver.model.AccountId;
 import io.culver.model.Octets;
-import io.culver.storage.WritePermit;
+import io.culver.runtime.WritePermit;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -4,7 +4,7 @@ import io.culver.accounts.store.GrantKey;
 import io.culver.accounts.store.GrantRecords;
 import io.culver.accounts.store.SessionEnd;
 import io.culver.model.AccountId;
-import io.culver.storage.WritePermit;
+import io.culver.runtime.WritePermit;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

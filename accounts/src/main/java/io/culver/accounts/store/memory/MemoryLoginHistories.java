@@ -3,7 +3,7 @@ package io.culver.accounts.store.memory;
 import io.culver.accounts.store.LoginHistories;
 import io.culver.accounts.store.StoredLogins;
 import io.culver.model.AccountId;
-import io.culver.storage.WritePermit;
+import io.culver.runtime.WritePermit;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;

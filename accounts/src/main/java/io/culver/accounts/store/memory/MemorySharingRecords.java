@@ -3,7 +3,7 @@ package io.culver.accounts.store.memory;
 import io.culver.accounts.store.DirectorySlice;
 import io.culver.accounts.store.SharingRecords;
 import io.culver.model.AccountId;
-import io.culver.storage.WritePermit;
+import io.culver.runtime.WritePermit;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -11,7 +11,7 @@ import io.culver.model.MessageRow;
 import io.culver.model.MetaPart;
 import io.culver.model.Octets;
 import io.culver.model.Span;
-import io.culver.model.share.Effort;
+import io.culver.runtime.schedule.Effort;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -7,7 +7,7 @@ import io.culver.imap.wire.ResponseWriter;
 import io.culver.mime.DecodedPart;
 import io.culver.mime.TransferEncoding;
 import io.culver.model.Span;
-import io.culver.model.share.TransferMemory;
+import io.culver.runtime.memory.TransferMemory;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;

@@ -31,7 +31,7 @@ import io.culver.model.ModSeq;
 import io.culver.model.Right;
 import io.culver.model.StoreResult;
 import io.culver.model.UidSet;
-import io.culver.model.share.Effort;
+import io.culver.runtime.schedule.Effort;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -21,7 +21,7 @@ import io.culver.model.PartialMeta;
 import io.culver.model.Rights;
 import io.culver.model.Span;
 import io.culver.model.UidSet;
-import io.culver.model.share.Effort;
+import io.culver.runtime.schedule.Effort;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.Iterator;

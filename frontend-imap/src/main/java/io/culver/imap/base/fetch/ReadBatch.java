@@ -13,7 +13,7 @@ import io.culver.model.MailException;
 import io.culver.model.MessageRow;
 import io.culver.model.Span;
 import io.culver.model.email.NearbyReads;
-import io.culver.model.share.TransferMemory;
+import io.culver.runtime.memory.TransferMemory;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

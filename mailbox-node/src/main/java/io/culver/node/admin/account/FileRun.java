@@ -9,7 +9,7 @@ import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.StoredFile;
 import io.culver.node.frame.api.StoredFiles;
 import io.culver.node.frame.api.Topic;
-import io.culver.storage.Parallel;
+import io.culver.runtime.Parallel;
 import io.culver.transfer.InvalidInputException;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -6,7 +6,7 @@ import io.culver.mailbox.peer.Peers;
 import io.culver.mailbox.peer.StoreCopy;
 import io.culver.mailbox.round.Round;
 import io.culver.mailbox.watch.Watches;
-import io.culver.model.probe.SickNeighbour;
+import io.culver.model.SickNeighbour;
 import io.culver.node.admin.lastbackup.LastBackup;
 import io.culver.node.feature.bucket.BucketTopic;
 import io.culver.node.feature.bucket.ObjectCommands;

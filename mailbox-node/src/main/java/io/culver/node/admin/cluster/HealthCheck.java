@@ -1,7 +1,6 @@
 package io.culver.node.admin.cluster;
 
 import io.culver.mailbox.handover.Roster;
-import io.culver.model.probe.Slowness;
 import io.culver.node.admin.cluster.Health.RunningProcess;
 import io.culver.node.admin.cluster.Health.Shortfall;
 import io.culver.node.admin.cluster.Health.Verdict;
@@ -10,6 +9,7 @@ import io.culver.proto.routing.NodeCondition;
 import io.culver.proto.routing.Nodes;
 import io.culver.proto.routing.Ring;
 import io.culver.proto.trust.ProcessRole;
+import io.culver.runtime.probe.Slowness;
 import io.culver.storage.StoreLayout;
 import io.culver.storage.StoreRisk;
 import io.micrometer.core.instrument.Gauge;

@@ -1,7 +1,7 @@
 package io.culver.node.admin.cluster;
 
 import io.culver.model.LoginName;
-import io.culver.storage.Parallel;
+import io.culver.runtime.Parallel;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Executor;

@@ -1,6 +1,6 @@
 package io.culver.node.admin.cluster;
 
-import io.culver.storage.Parallel;
+import io.culver.runtime.Parallel;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;

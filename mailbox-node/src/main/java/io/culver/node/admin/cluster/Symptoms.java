@@ -1,8 +1,6 @@
 package io.culver.node.admin.cluster;
 
-import io.culver.model.probe.Delays;
-import io.culver.model.probe.SickNeighbour;
-import io.culver.model.probe.Slowness;
+import io.culver.model.SickNeighbour;
 import io.culver.node.admin.cluster.Symptom.Kind;
 import io.culver.node.frame.api.Surroundings;
 import io.culver.proto.routing.NodeCondition;
@@ -10,6 +8,8 @@ import io.culver.proto.routing.ProbeService;
 import io.culver.proto.routing.Ring;
 import io.culver.proto.routing.StoreCondition;
 import io.culver.proto.routing.Weight;
+import io.culver.runtime.probe.Delays;
+import io.culver.runtime.probe.Slowness;
 import io.culver.storage.StoreLayout;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -9,7 +9,7 @@ import io.culver.node.frame.api.Operation;
 import io.culver.node.frame.api.Output;
 import io.culver.node.frame.api.Paged;
 import io.culver.node.frame.api.Right;
-import io.culver.storage.Parallel;
+import io.culver.runtime.Parallel;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;

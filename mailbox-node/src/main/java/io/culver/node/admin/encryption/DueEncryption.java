@@ -3,7 +3,7 @@ package io.culver.node.admin.encryption;
 import io.culver.accounts.store.Registry;
 import io.culver.mailbox.store.encryption.KeyRows;
 import io.culver.model.Octets;
-import io.culver.model.probe.SickNeighbour;
+import io.culver.model.SickNeighbour;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.List;

@@ -8,7 +8,7 @@ import io.culver.mailbox.store.DataKey;
 import io.culver.mailbox.store.encryption.KeyRows;
 import io.culver.mailbox.work.Step;
 import io.culver.model.AccountId;
-import io.culver.storage.Parallel;
+import io.culver.runtime.Parallel;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;

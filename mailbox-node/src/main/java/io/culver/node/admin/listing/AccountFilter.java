@@ -13,7 +13,7 @@ import io.culver.model.Quota;
 import io.culver.node.frame.access.Administrators;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Caller;
-import io.culver.storage.Parallel;
+import io.culver.runtime.Parallel;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;

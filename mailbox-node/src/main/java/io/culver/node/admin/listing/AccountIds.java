@@ -15,7 +15,7 @@ import io.culver.node.frame.api.Caller;
 import io.culver.node.frame.api.Operation;
 import io.culver.node.frame.api.OperationType;
 import io.culver.node.frame.api.Table;
-import io.culver.storage.Parallel;
+import io.culver.runtime.Parallel;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -15,7 +15,7 @@ import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Rights;
 import io.culver.model.RightsChange;
-import io.culver.storage.Parallel;
+import io.culver.runtime.Parallel;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;

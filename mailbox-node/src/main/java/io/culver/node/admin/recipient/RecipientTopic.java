@@ -10,7 +10,7 @@ import io.culver.node.admin.recipient.MissingAccounts.Wait;
 import io.culver.node.frame.api.Commands;
 import io.culver.node.frame.api.TextForms;
 import io.culver.node.frame.api.Topic;
-import io.culver.storage.Parallel;
+import io.culver.runtime.Parallel;
 import io.micrometer.core.instrument.Gauge;
 import java.time.Clock;
 import java.time.Duration;

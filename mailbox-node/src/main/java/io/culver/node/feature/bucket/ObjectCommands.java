@@ -19,7 +19,7 @@ import io.culver.node.feature.bucket.move.Returner;
 import io.culver.node.feature.bucket.move.SharedVisits;
 import io.culver.node.feature.bucket.move.Tally;
 import io.culver.node.frame.walk.NodeJobs;
-import io.culver.storage.Parallel;
+import io.culver.runtime.Parallel;
 import io.culver.storage.bucket.Bucket;
 import io.culver.storage.bucket.BucketException;
 import java.time.Duration;

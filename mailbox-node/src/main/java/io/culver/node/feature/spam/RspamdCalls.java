@@ -4,7 +4,7 @@ import io.culver.model.DataSize;
 import io.culver.model.privacy.Peer;
 import io.culver.model.privacy.PrivateNetworks;
 import io.culver.proto.log.LogText;
-import io.culver.storage.Parallel;
+import io.culver.runtime.Parallel;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;

@@ -12,7 +12,7 @@ import io.culver.node.frame.walk.WalkPosition;
 import io.culver.node.frame.walk.job.AccountJob;
 import io.culver.node.frame.walk.job.JobOrder;
 import io.culver.node.frame.walk.job.News;
-import io.culver.storage.Parallel;
+import io.culver.runtime.Parallel;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

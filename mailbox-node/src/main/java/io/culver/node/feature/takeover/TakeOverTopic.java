@@ -21,7 +21,7 @@ import io.culver.node.frame.api.Repetition;
 import io.culver.node.frame.api.Right;
 import io.culver.node.frame.api.TakeOver;
 import io.culver.node.frame.api.Topic;
-import io.culver.storage.Parallel;
+import io.culver.runtime.Parallel;
 import io.culver.storage.codec.MasterKeys;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -6,7 +6,7 @@ import io.culver.model.MailException;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Continuation;
 import io.culver.proto.trust.OriginHeader;
-import io.culver.storage.WritePermit;
+import io.culver.runtime.WritePermit;
 import io.culver.transfer.grpc.RemoteService;
 import io.culver.transfer.grpc.ServiceConnection;
 import io.grpc.CallOptions;

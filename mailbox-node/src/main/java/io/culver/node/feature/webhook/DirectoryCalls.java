@@ -13,7 +13,7 @@ import io.culver.node.feature.webhook.feed.EventLimits;
 import io.culver.node.feature.webhook.feed.EventSections;
 import io.culver.node.feature.webhook.feed.Receivers;
 import io.culver.node.frame.api.Journal;
-import io.culver.storage.Parallel;
+import io.culver.runtime.Parallel;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;

@@ -9,7 +9,7 @@ import io.culver.node.frame.api.Continuation;
 import io.culver.node.frame.walk.AllAccounts;
 import io.culver.node.frame.walk.WalkPosition;
 import io.culver.node.frame.walk.job.AccountJob;
-import io.culver.storage.Parallel;
+import io.culver.runtime.Parallel;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 

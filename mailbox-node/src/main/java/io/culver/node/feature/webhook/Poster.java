@@ -3,7 +3,7 @@ package io.culver.node.feature.webhook;
 import io.culver.model.MailException;
 import io.culver.node.feature.webhook.feed.EventCaller.Refusal;
 import io.culver.node.feature.webhook.feed.EventLimits;
-import io.culver.storage.Parallel;
+import io.culver.runtime.Parallel;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;

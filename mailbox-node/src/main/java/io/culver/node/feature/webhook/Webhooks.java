@@ -2,13 +2,13 @@ package io.culver.node.feature.webhook;
 
 import io.culver.model.MailError;
 import io.culver.model.MailException;
-import io.culver.model.probe.SickNeighbour;
-import io.culver.model.probe.SlowCalls;
+import io.culver.model.SickNeighbour;
 import io.culver.node.feature.webhook.domain.EventReceiver;
 import io.culver.node.feature.webhook.feed.EventBatch;
 import io.culver.node.feature.webhook.feed.EventCaller;
 import io.culver.node.feature.webhook.feed.EventLimits;
 import io.culver.node.frame.api.OutsideAddresses;
+import io.culver.runtime.probe.SlowCalls;
 import java.net.URI;
 import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;

@@ -3,7 +3,7 @@ package io.culver.node.frame.api;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
-import io.culver.storage.Parallel;
+import io.culver.runtime.Parallel;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;

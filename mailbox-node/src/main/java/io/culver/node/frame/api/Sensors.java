@@ -1,8 +1,8 @@
 package io.culver.node.frame.api;
 
 import io.culver.mailbox.handover.Roster;
+import io.culver.model.SickNeighbour;
 import io.culver.model.privacy.PrivateNetworks;
-import io.culver.model.probe.SickNeighbour;
 import io.culver.proto.routing.ProbeService;
 import java.util.ArrayList;
 import java.util.List;

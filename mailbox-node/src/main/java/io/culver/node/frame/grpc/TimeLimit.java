@@ -8,7 +8,7 @@ import io.culver.node.frame.api.Operation;
 import io.culver.node.frame.api.OperationType;
 import io.culver.proto.GrpcErrors;
 import io.culver.proto.mailbox.v1.RunRequest;
-import io.culver.storage.WritePermit;
+import io.culver.runtime.WritePermit;
 import io.culver.storage.cassandra.WriteDeadline;
 import io.grpc.Context;
 import io.grpc.StatusException;

@@ -10,7 +10,7 @@ import io.culver.node.frame.api.Field;
 import io.culver.node.frame.api.Operation;
 import io.culver.node.frame.api.RawJson;
 import io.culver.node.frame.api.RecordJson;
-import io.culver.storage.WritePermit;
+import io.culver.runtime.WritePermit;
 import io.grpc.Context;
 import java.time.Duration;
 import java.util.List;

@@ -6,7 +6,7 @@ import io.culver.model.MailException;
 import io.culver.node.frame.walk.job.AccountJob;
 import io.culver.node.frame.walk.job.JobOrder;
 import io.culver.node.frame.walk.job.News;
-import io.culver.storage.Parallel;
+import io.culver.runtime.Parallel;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;

@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.fail;
 
 import io.culver.mailbox.store.memory.MemoryStore;
+import io.culver.model.SickNeighbour;
+import io.culver.model.SickNeighbour.Kind;
 import io.culver.model.privacy.PrivateNetworks;
-import io.culver.model.probe.SickNeighbour;
-import io.culver.model.probe.SickNeighbour.Kind;
 import io.culver.node.frame.api.Sensors;
 import io.culver.node.frame.api.Surroundings;
 import io.culver.proto.routing.Introduction;

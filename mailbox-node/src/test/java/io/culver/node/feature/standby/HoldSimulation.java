@@ -16,7 +16,7 @@ import io.culver.node.feature.standby.follower.SiteErasure;
 import io.culver.node.feature.standby.follower.StandbyPass;
 import io.culver.node.feature.standby.rescue.SiteRescue;
 import io.culver.node.feature.standby.store.HoldRows;
-import io.culver.storage.Parallel;
+import io.culver.runtime.Parallel;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

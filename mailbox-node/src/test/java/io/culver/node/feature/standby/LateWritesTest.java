@@ -11,7 +11,7 @@ import io.culver.model.MailException;
 import io.culver.model.MailboxName;
 import io.culver.model.ModSeq;
 import io.culver.node.feature.standby.primary.StandbyHolds;
-import io.culver.storage.WritePermit;
+import io.culver.runtime.WritePermit;
 import io.culver.testkit.ManualClock;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -19,7 +19,7 @@ import io.culver.model.UidSet;
 import io.culver.node.feature.standby.link.LinkFailure;
 import io.culver.node.feature.standby.link.Survey;
 import io.culver.node.feature.standby.rescue.RescueLimits;
-import io.culver.storage.Parallel;
+import io.culver.runtime.Parallel;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;

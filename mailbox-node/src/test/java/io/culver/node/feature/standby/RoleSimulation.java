@@ -17,7 +17,7 @@ import io.culver.node.feature.standby.store.Completeness;
 import io.culver.node.feature.standby.store.Site;
 import io.culver.node.feature.standby.store.SiteRows;
 import io.culver.node.frame.api.TextForms;
-import io.culver.storage.Parallel;
+import io.culver.runtime.Parallel;
 import io.culver.testkit.ManualClock;
 import java.time.Duration;
 import java.time.Instant;

@@ -5,7 +5,7 @@ import io.culver.node.feature.standby.follower.StandbyNode;
 import io.culver.node.feature.standby.follower.StandbyPass;
 import io.culver.node.feature.standby.link.LinkFailure;
 import io.culver.node.feature.standby.link.SiteRole;
-import io.culver.storage.Parallel;
+import io.culver.runtime.Parallel;
 
 /** The work of a standby's rounds, for tests of other packages. */
 public final class SitePasses {

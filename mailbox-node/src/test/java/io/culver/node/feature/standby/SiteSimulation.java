@@ -21,7 +21,7 @@ import io.culver.node.feature.standby.link.LinkFailure;
 import io.culver.node.feature.standby.link.Primary;
 import io.culver.node.feature.standby.link.SiteRole;
 import io.culver.node.feature.standby.store.Site;
-import io.culver.storage.Parallel;
+import io.culver.runtime.Parallel;
 import io.culver.testkit.ManualClock;
 import java.time.Duration;
 import java.time.Instant;

@@ -38,7 +38,7 @@ import io.culver.node.feature.standby.link.SiteRole;
 import io.culver.node.feature.standby.link.Unsent;
 import io.culver.node.feature.standby.store.Completeness;
 import io.culver.node.feature.standby.store.LeftOut;
-import io.culver.storage.Parallel;
+import io.culver.runtime.Parallel;
 import io.culver.testkit.Eventually;
 import io.culver.testkit.ManualClock;
 import io.culver.testkit.proof.Proof;

@@ -12,7 +12,7 @@ import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.node.feature.standby.Hook;
-import io.culver.storage.WritePermit;
+import io.culver.runtime.WritePermit;
 import io.culver.transfer.grpc.PackedAccount;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -6,7 +6,7 @@ import io.culver.model.AccountId;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Octets;
-import io.culver.storage.WritePermit;
+import io.culver.runtime.WritePermit;
 import io.culver.storage.cassandra.CqlClient;
 import java.nio.ByteBuffer;
 import java.util.Optional;

@@ -4,7 +4,7 @@ import io.culver.mailbox.store.ExpiryRows;
 import io.culver.mailbox.store.ExpirySetting;
 import io.culver.model.AccountId;
 import io.culver.model.Octets;
-import io.culver.storage.WritePermit;
+import io.culver.runtime.WritePermit;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 

@@ -4,7 +4,7 @@ import io.culver.mailbox.store.CallSizes;
 import io.culver.mailbox.store.IndexManifest;
 import io.culver.mailbox.store.IndexManifests;
 import io.culver.model.AccountId;
-import io.culver.storage.WritePermit;
+import io.culver.runtime.WritePermit;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;

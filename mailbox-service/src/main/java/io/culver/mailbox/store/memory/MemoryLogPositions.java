@@ -4,7 +4,7 @@ import io.culver.accounts.store.DirectorySlice;
 import io.culver.mailbox.store.LogPositions;
 import io.culver.mailbox.store.SharedPositionRows;
 import io.culver.model.AccountId;
-import io.culver.storage.WritePermit;
+import io.culver.runtime.WritePermit;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,9 +1,9 @@
 package io.culver.mailbox.store.memory;
 
 import io.culver.model.Release;
+import io.culver.runtime.WritePermit;
 import io.culver.storage.StoreMarks;
 import io.culver.storage.Succession;
-import io.culver.storage.WritePermit;
 import java.util.Optional;
 
 /** The marks of a store in memory, which begins finalized. */

@@ -3,7 +3,7 @@ package io.culver.mailbox.store.memory;
 import io.culver.mailbox.store.RetentionSetting;
 import io.culver.mailbox.store.RetentionSettings;
 import io.culver.model.AccountId;
-import io.culver.storage.WritePermit;
+import io.culver.runtime.WritePermit;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;

@@ -4,7 +4,7 @@ import io.culver.accounts.store.DirectorySlice;
 import io.culver.mailbox.store.SharedPositionRows;
 import io.culver.model.AccountId;
 import io.culver.model.Octets;
-import io.culver.storage.WritePermit;
+import io.culver.runtime.WritePermit;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;

@@ -7,7 +7,7 @@ import io.culver.model.AccountId;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Octets;
-import io.culver.storage.WritePermit;
+import io.culver.runtime.WritePermit;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.culver.mailbox.store.memory;
 
 import io.culver.mailbox.store.ThreadLinks;
 import io.culver.model.AccountId;
-import io.culver.storage.WritePermit;
+import io.culver.runtime.WritePermit;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package io.culver.standalone.server.netty;
 
+import io.culver.file.HandleShare;
 import io.culver.imap.netty.HandleGate;
-import io.culver.model.share.HandleShare;
 import io.grpc.netty.NettyServerBuilder;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.IoHandlerFactory;

@@ -1,7 +1,7 @@
 package io.culver.standalone.server.netty;
 
+import io.culver.file.HandleShare;
 import io.culver.imap.netty.HandleGate;
-import io.culver.model.share.HandleShare;
 import io.micronaut.http.server.netty.NettyServerCustomizer;
 import io.netty.channel.Channel;
 

@@ -1,5 +1,6 @@
 package io.culver.standalone.server.netty;
 
+import io.culver.file.HandleShare;
 import io.culver.imap.limits.Timeouts;
 import io.culver.imap.netty.Certificates;
 import io.culver.imap.netty.ClientHelloGuard;
@@ -8,7 +9,6 @@ import io.culver.imap.netty.ProxyHeader;
 import io.culver.imap.netty.ProxyHeaderDecoder;
 import io.culver.lmtp.netty.Transport;
 import io.culver.model.Network;
-import io.culver.model.share.HandleShare;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler;
 import java.net.InetAddress;

@@ -6,7 +6,7 @@ import io.culver.model.DataSize;
 import io.culver.model.MailException;
 import io.culver.node.feature.bucket.access.ObjectEnvironment;
 import io.culver.node.feature.bucket.domain.Schedule;
-import io.culver.storage.Parallel;
+import io.culver.runtime.Parallel;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;

@@ -7,7 +7,7 @@ import io.culver.model.EmailId;
 import io.culver.model.MailException;
 import io.culver.node.feature.bucket.domain.Extent;
 import io.culver.node.feature.bucket.domain.Label;
-import io.culver.storage.Parallel;
+import io.culver.runtime.Parallel;
 import java.time.Clock;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

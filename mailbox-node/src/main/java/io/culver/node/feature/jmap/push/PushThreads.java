@@ -1,6 +1,6 @@
 package io.culver.node.feature.jmap.push;
 
-import io.culver.storage.Parallel;
+import io.culver.runtime.Parallel;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -3,7 +3,7 @@ package io.culver.node.feature.jmap.push;
 import io.culver.model.AccountId;
 import io.culver.model.time.Clocks;
 import io.culver.node.feature.webhook.feed.EventCaller;
-import io.culver.storage.Parallel;
+import io.culver.runtime.Parallel;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;

@@ -16,7 +16,7 @@ import io.culver.node.feature.standby.store.Completeness;
 import io.culver.node.feature.standby.store.HoldRows;
 import io.culver.node.feature.standby.store.LeftOut;
 import io.culver.node.feature.transfer.move.AccountPart;
-import io.culver.storage.Parallel;
+import io.culver.runtime.Parallel;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

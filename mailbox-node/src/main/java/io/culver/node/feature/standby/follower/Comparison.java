@@ -9,7 +9,7 @@ import io.culver.node.feature.standby.link.RecordKey;
 import io.culver.node.feature.standby.link.SiteLimits;
 import io.culver.node.feature.standby.link.Unsent;
 import io.culver.node.feature.standby.store.Completeness;
-import io.culver.storage.Parallel;
+import io.culver.runtime.Parallel;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -12,7 +12,7 @@ import io.culver.node.feature.standby.link.SiteNetwork;
 import io.culver.node.feature.standby.link.SiteRole;
 import io.culver.node.feature.standby.store.FormerPrimaries;
 import io.culver.node.feature.standby.store.Site;
-import io.culver.storage.Parallel;
+import io.culver.runtime.Parallel;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;

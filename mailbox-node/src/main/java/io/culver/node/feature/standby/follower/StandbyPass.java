@@ -6,7 +6,7 @@ import io.culver.node.feature.standby.link.Primary;
 import io.culver.node.feature.standby.link.SiteLimits;
 import io.culver.node.feature.standby.link.SiteRole;
 import io.culver.node.feature.standby.store.Completeness;
-import io.culver.storage.Parallel;
+import io.culver.runtime.Parallel;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

@@ -15,7 +15,7 @@ import io.culver.node.feature.standby.link.SiteRole;
 import io.culver.node.feature.standby.store.Site;
 import io.culver.node.feature.standby.store.SiteRows;
 import io.culver.node.feature.standby.store.SiteStore;
-import io.culver.storage.Parallel;
+import io.culver.runtime.Parallel;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

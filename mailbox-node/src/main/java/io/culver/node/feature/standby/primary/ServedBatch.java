@@ -10,7 +10,7 @@ import io.culver.model.Octets;
 import io.culver.node.feature.standby.link.Primary;
 import io.culver.node.feature.standby.link.SiteLimits;
 import io.culver.node.feature.transfer.move.AccountPart;
-import io.culver.storage.Parallel;
+import io.culver.runtime.Parallel;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -33,7 +33,7 @@ import io.culver.node.feature.standby.store.SiteRows;
 import io.culver.node.feature.standby.store.SiteStore;
 import io.culver.node.feature.transfer.move.AccountPart;
 import io.culver.node.frame.record.AccountRecord;
-import io.culver.storage.Parallel;
+import io.culver.runtime.Parallel;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.ArrayList;

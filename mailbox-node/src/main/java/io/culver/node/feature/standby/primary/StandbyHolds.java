@@ -8,7 +8,7 @@ import io.culver.node.feature.standby.link.RecordKey;
 import io.culver.node.feature.standby.link.SiteLimits;
 import io.culver.node.feature.standby.store.HoldRows;
 import io.culver.node.feature.standby.store.SiteStore;
-import io.culver.storage.Parallel;
+import io.culver.runtime.Parallel;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;

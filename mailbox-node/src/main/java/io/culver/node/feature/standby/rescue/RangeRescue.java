@@ -24,7 +24,7 @@ import io.culver.node.frame.api.RecordJson;
 import io.culver.node.frame.walk.SliceRange;
 import io.culver.node.frame.walk.job.AccountJob;
 import io.culver.node.frame.walk.job.News;
-import io.culver.storage.Parallel;
+import io.culver.runtime.Parallel;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashSet;

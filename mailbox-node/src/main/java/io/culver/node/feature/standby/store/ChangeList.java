@@ -13,7 +13,7 @@ import io.culver.node.feature.standby.link.Primary;
 import io.culver.node.feature.standby.link.RecordKey;
 import io.culver.node.feature.standby.link.SiteLimits;
 import io.culver.node.frame.api.Table;
-import io.culver.storage.Parallel;
+import io.culver.runtime.Parallel;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

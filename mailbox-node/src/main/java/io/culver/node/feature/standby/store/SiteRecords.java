@@ -24,7 +24,7 @@ import io.culver.node.feature.standby.link.SiteLimits;
 import io.culver.node.feature.standby.link.Unsent;
 import io.culver.node.frame.record.AccountRecord;
 import io.culver.node.frame.record.AccountRecords;
-import io.culver.storage.Parallel;
+import io.culver.runtime.Parallel;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;

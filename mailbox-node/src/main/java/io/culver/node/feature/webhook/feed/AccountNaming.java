@@ -5,7 +5,7 @@ import io.culver.model.AccountId;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.login.PastNames;
-import io.culver.storage.Parallel;
+import io.culver.runtime.Parallel;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CancellationException;

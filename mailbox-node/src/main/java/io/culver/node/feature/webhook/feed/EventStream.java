@@ -8,7 +8,7 @@ import io.culver.model.AccountId;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.node.feature.webhook.domain.AccountShare;
-import io.culver.storage.Parallel;
+import io.culver.runtime.Parallel;
 import io.grpc.Context;
 import java.time.Duration;
 import java.util.LinkedHashSet;

@@ -20,7 +20,7 @@ import io.culver.node.feature.webhook.domain.AccountShare;
 import io.culver.node.feature.webhook.domain.EventKind;
 import io.culver.node.feature.webhook.domain.EventReceiver;
 import io.culver.proto.log.LogText;
-import io.culver.storage.Parallel;
+import io.culver.runtime.Parallel;
 import java.net.URI;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

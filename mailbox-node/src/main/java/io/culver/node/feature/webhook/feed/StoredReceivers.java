@@ -9,7 +9,7 @@ import io.culver.model.Octets;
 import io.culver.node.feature.webhook.codec.ReceiverCodec;
 import io.culver.node.feature.webhook.domain.AccountPositions;
 import io.culver.node.feature.webhook.domain.EventReceiver;
-import io.culver.storage.Parallel;
+import io.culver.runtime.Parallel;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Comparator;

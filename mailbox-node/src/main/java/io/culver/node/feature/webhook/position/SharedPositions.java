@@ -14,7 +14,7 @@ import io.culver.node.feature.webhook.domain.AccountPositions;
 import io.culver.node.feature.webhook.domain.AccountPositions.FeedKey;
 import io.culver.node.feature.webhook.domain.AccountPositions.Reached;
 import io.culver.node.feature.webhook.domain.AccountPositions.Waiting;
-import io.culver.storage.Parallel;
+import io.culver.runtime.Parallel;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
