@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 
 /**
  * The kinds of time behind a process's clock. Only a {@link MachineClock} can be wrong. Any other
@@ -24,6 +25,15 @@ public final class Clocks {
 
     public static InstantSource monotonic(InstantSource clock) {
         return clock instanceof Clock it ? monotonic(it) : clock;
+    }
+
+    /** The {@link #monotonic} time in nanoseconds. Only differences have a meaning. */
+    public static LongSupplier nanos(Clock clock) {
+        Clock monotonic = monotonic(clock);
+        return () -> {
+            Instant now = monotonic.instant();
+            return TimeUnit.SECONDS.toNanos(now.getEpochSecond()) + now.getNano();
+        };
     }
 
     /**
