@@ -27,7 +27,7 @@ public final class TokenBucket {
     private long filledAt;
 
     /**
-     * @param rate the tokens that each period earns; with 0, only {@link #giveBack} adds any
+     * @param rate the tokens that each period earns
      * @param burst the most tokens that can be saved up
      * @param nanos a monotonic clock, such as {@code System::nanoTime} or {@code Clocks.nanos}
      */
@@ -38,6 +38,16 @@ public final class TokenBucket {
         this.rate = rate;
         this.balance = burst * periodNanos;
         this.filledAt = nanos.getAsLong();
+    }
+
+    /** A bucket for something that may happen once in each period, such as a warning. */
+    public static TokenBucket oncePer(Duration period, LongSupplier nanos) {
+        return new TokenBucket(1, period, 1, nanos);
+    }
+
+    /** A bucket that earns nothing by time, but only by {@link #giveBack}. */
+    public static TokenBucket withoutRate(double burst) {
+        return new TokenBucket(0, Duration.ofNanos(1), burst, () -> 0);
     }
 
     /** Takes the tokens if the bucket has them all, and returns whether it did. */

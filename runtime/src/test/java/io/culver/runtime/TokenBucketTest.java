@@ -79,8 +79,19 @@ class TokenBucketTest {
     }
 
     @Test
+    void aQuietTimeDoesNotAllowTwoInOnePeriod() {
+        var warnings = TokenBucket.oncePer(Duration.ofMinutes(1), nanos::get);
+        pass(3600);
+        assertTrue(warnings.tryTake(1));
+        pass(59);
+        assertFalse(warnings.tryTake(1));
+        pass(1);
+        assertTrue(warnings.tryTake(1));
+    }
+
+    @Test
     void threadsTakeEachTokenOnce() {
-        var shared = new TokenBucket(0, Duration.ofSeconds(1), 20_000, nanos::get);
+        var shared = TokenBucket.withoutRate(20_000);
         var taken =
                 Parallel.map(
                         4,
