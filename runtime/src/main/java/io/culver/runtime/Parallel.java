@@ -2,16 +2,20 @@ package io.culver.runtime;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.model.MailException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -77,7 +81,13 @@ public final class Parallel {
     /** Maps a stream that may end early. That, or a failure, interrupts the steps that run. */
     public static <T, R> Gatherer<T, ?, R> mapping(int atOnce, Function<T, R> step) {
         WritePermit permit = WritePermit.current();
-        return Gatherers.mapConcurrent(atOnce, it -> permit.get(() -> step.apply(it)));
+        Map<String, String> facts = logFacts();
+        return Gatherers.mapConcurrent(
+                atOnce,
+                value -> {
+                    MDC.setContextMap(facts);
+                    return permit.get(() -> step.apply(value));
+                });
     }
 
     /** Begins a step whose result the caller will wait for. */
@@ -120,6 +130,23 @@ public final class Parallel {
     }
 
     /**
+     * Waits at most this long, and returns whether the step has ended, with a result or a failure.
+     * If the caller is interrupted, fails as {@link #await} does.
+     */
+    public static boolean endsWithin(Future<?> step, Duration most) {
+        try {
+            var _ = step.get(most.toNanos(), TimeUnit.NANOSECONDS);
+            return true;
+        } catch (ExecutionException | CancellationException _) {
+            return true;
+        } catch (TimeoutException _) {
+            return false;
+        } catch (InterruptedException _) {
+            throw MailException.interrupted();
+        }
+    }
+
+    /**
      * Runs work in which {@code map} and {@code forEach} take their steps on the calling thread, so
      * that a simulation decides their order.
      */
@@ -131,8 +158,12 @@ public final class Parallel {
         return IN_TURN.isBound();
     }
 
+    private static Map<String, String> logFacts() {
+        return Objects.requireNonNullElse(MDC.getCopyOfContextMap(), Map.of());
+    }
+
     private static void startThread(Runnable task) {
-        Map<String, String> facts = Objects.requireNonNullElse(MDC.getCopyOfContextMap(), Map.of());
+        Map<String, String> facts = logFacts();
         Thread.startVirtualThread(() -> {
             MDC.setContextMap(facts);
             task.run();

@@ -2,6 +2,7 @@ package io.culver.runtime;
 
 import static io.culver.runtime.Parallel.NEW_THREADS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -9,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.model.MailError;
 import io.culver.model.MailException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -22,6 +24,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.slf4j.MDC;
 
 class ParallelTest {
     private final WritePermit permit = new WritePermit(() -> {}, () -> {});
@@ -123,6 +126,38 @@ class ParallelTest {
         end.release();
         assertTrue(Thread.interrupted());
         assertEquals(MailError.UNAVAILABLE, failure.error());
+    }
+
+    @Test
+    void aStepEndsByAResultOrByAFailure() {
+        var succeeding = new FutureTask<>(() -> 1);
+        var failing = new FutureTask<>(() -> Integer.parseInt("one"));
+        assertFalse(Parallel.endsWithin(succeeding, Duration.ofMillis(1)));
+
+        succeeding.run();
+        failing.run();
+
+        assertTrue(Parallel.endsWithin(succeeding, Duration.ZERO));
+        assertTrue(Parallel.endsWithin(failing, Duration.ZERO));
+        assertThrows(NumberFormatException.class, () -> Parallel.await(failing));
+    }
+
+    @Test
+    void anInterruptEndsAWaitWithATimeLimit() {
+        var neverRun = new FutureTask<>(() -> 1);
+        Thread.currentThread().interrupt();
+
+        assertThrows(MailException.class, () -> Parallel.endsWithin(neverRun, Duration.ofDays(1)));
+
+        assertTrue(Thread.interrupted());
+    }
+
+    @Test
+    void theStepsOfAStreamHaveTheLogFactsOfTheirCaller() {
+        try (var _ = MDC.putCloseable("session", "s1")) {
+            var facts = upTo(2).stream().gather(Parallel.mapping(2, _ -> MDC.get("session")));
+            assertEquals(List.of("s1", "s1"), facts.toList());
+        }
     }
 
     @Test
