@@ -3,12 +3,12 @@ package io.culver.accounts.directory;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.time.Clocks;
+import io.culver.runtime.TokenBucket;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 
 /**
@@ -29,23 +29,19 @@ final class RecipientLookups {
     /** How long a lookup waits for its turn. */
     private static final Duration PATIENCE = Duration.ofSeconds(3);
 
-    private final Clock clock;
     private final Semaphore turns = new Semaphore(AT_ONCE, true);
-
-    /** When all misses so far have expired, in milliseconds. */
-    private final AtomicLong missesEnd = new AtomicLong();
-
+    private final TokenBucket misses;
     private volatile boolean hasFailed;
 
     RecipientLookups(Clock clock) {
-        this.clock = Clocks.monotonic(clock);
+        this.misses = new TokenBucket(1, MISS, MISSES, Clocks.nanos(clock));
     }
 
     /** Runs a lookup. Fails with {@code UNAVAILABLE} if there are too many. */
     Optional<Recipient> run(Supplier<Optional<Recipient>> lookup) {
         awaitTurn();
         try {
-            if (hasTooManyMisses()) {
+            if (misses.available() <= 0) {
                 throw new MailException(MailError.UNAVAILABLE, "Too many unknown recipients");
             }
             return counting(lookup);
@@ -66,13 +62,6 @@ final class RecipientLookups {
         throw new MailException(MailError.UNAVAILABLE, "The directory of users is busy");
     }
 
-    private boolean hasTooManyMisses() {
-        long now = clock.millis();
-        long most = MISSES * MISS.toMillis();
-        // The clock may have been set back.
-        return missesEnd.updateAndGet(end -> Math.min(end, now + 2 * most)) - now >= most;
-    }
-
     private Optional<Recipient> counting(Supplier<Optional<Recipient>> lookup) {
         Optional<Recipient> found = Optional.empty();
         boolean isAnswered = false;
@@ -83,8 +72,7 @@ final class RecipientLookups {
         } finally {
             hasFailed = !isAnswered;
             if (found.isEmpty()) {
-                long now = clock.millis();
-                missesEnd.updateAndGet(end -> Math.max(end, now) + MISS.toMillis());
+                misses.take(1);
             }
         }
     }

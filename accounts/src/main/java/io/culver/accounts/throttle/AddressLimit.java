@@ -4,11 +4,13 @@ import io.culver.model.login.DelayedLogins;
 import io.culver.model.login.LoginDelay;
 import io.culver.model.login.ThrottleLimits;
 import io.culver.model.time.Clocks;
+import io.culver.runtime.TokenBucket;
 import io.culver.runtime.memory.HeapShare;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 
 /** The counts of the addresses that belong to this node. Thread-safe. */
 final class AddressLimit implements AddressCounts {
@@ -19,30 +21,45 @@ final class AddressLimit implements AddressCounts {
     private static final int MAX_ADDRESSES = HeapShare.OF_THIS_PROCESS.entries(2, 350);
 
     private final Clock clock;
+    private final LongSupplier nanos;
     private final MisuseAlarms alarms;
     private final RecentMap<String, Counts> addresses;
 
-    private record Counts(LeakyBucket wrong, FailedUsers users) {}
+    private final class Counts {
+        /**
+         * Each wrong password is a debt. The bucket has no burst of its own, because the limit
+         * grows with the users of the address.
+         */
+        final TokenBucket wrong = new TokenBucket(1, Duration.ofMinutes(1), 0, nanos);
+
+        final FailedUsers users = new FailedUsers();
+        int total;
+
+        /** The time until one more wrong password would not exceed the limit. */
+        Duration delay(ThrottleLimits limits) {
+            return wrong.timeUntil(1 - limits.perAddress());
+        }
+    }
 
     AddressLimit(Clock clock, MisuseAlarms alarms) {
         this.clock = Clocks.monotonic(clock);
+        this.nanos = Clocks.nanos(clock);
         this.alarms = alarms;
         this.addresses = new RecentMap<>(clock, MEMORY, MAX_ADDRESSES);
     }
 
     @Override
     public synchronized LoginDelay delay(String address, ThrottleLimits limits) {
-        Duration delay = addresses.get(address).map(it -> delay(it, limits)).orElse(Duration.ZERO);
+        Duration delay = addresses.get(address).map(it -> it.delay(limits)).orElse(Duration.ZERO);
         return limits.rejects(delay) ? LoginDelay.REJECTED : LoginDelay.of(delay, false);
-    }
-
-    private Duration delay(Counts counts, ThrottleLimits limits) {
-        return counts.wrong.delay(limits.perAddress(), limits.perAddress(), clock.millis());
     }
 
     @Override
     public synchronized boolean add(String address, String user, ThrottleLimits limits) {
-        renewed(address).wrong.add(limits.perAddress(), clock.millis());
+        Counts counts = renewed(address);
+        counts.wrong.changeRate(limits.perAddress());
+        counts.wrong.take(1);
+        counts.total++;
         addUser(address, user, limits);
         return true;
     }
@@ -58,10 +75,7 @@ final class AddressLimit implements AddressCounts {
     }
 
     private Counts renewed(String address) {
-        Counts counts =
-                addresses
-                        .get(address)
-                        .orElseGet(() -> new Counts(new LeakyBucket(), new FailedUsers()));
+        Counts counts = addresses.get(address).orElseGet(Counts::new);
         addresses.put(address, counts);
         return counts;
     }
@@ -77,10 +91,10 @@ final class AddressLimit implements AddressCounts {
                 .map(it ->
                         new DelayedLogins(
                                 it.getKey(),
-                                it.getValue().wrong.total(),
+                                it.getValue().total,
                                 List.of(),
                                 0,
-                                delay(it.getValue(), limits)))
+                                it.getValue().delay(limits)))
                 .toList();
     }
 

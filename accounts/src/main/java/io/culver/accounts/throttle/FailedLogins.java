@@ -9,6 +9,7 @@ import io.culver.model.login.LoginAttempt.Outcome;
 import io.culver.model.login.LoginDelay;
 import io.culver.model.login.ThrottleLimits;
 import io.culver.model.time.Clocks;
+import io.culver.runtime.TokenBucket;
 import io.culver.runtime.memory.HeapShare;
 import java.net.InetAddress;
 import java.time.Clock;
@@ -17,6 +18,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.LongSupplier;
 
 /**
  * The wrong passwords for each user, and the networks from which the user has logged in.
@@ -25,6 +27,8 @@ import java.util.Map;
 public final class FailedLogins {
     /** How long wrong passwords are remembered. */
     private static final Duration DAY = Duration.ofDays(1);
+
+    private static final Duration MINUTE = Duration.ofMinutes(1);
 
     /** How long a network is known after a login. */
     private static final Duration KNOWN = Duration.ofDays(30);
@@ -45,10 +49,11 @@ public final class FailedLogins {
     private static final int MAX_USERS = HeapShare.OF_THIS_PROCESS.entries(1, 200);
 
     private final Clock clock;
+    private final LongSupplier nanos;
     private final Secret key;
     private final RecentMap<Place, Boolean> known;
     private final RecentMap<Place, TriedPasswords> tried;
-    private final RecentMap<String, LeakyBucket> users;
+    private final RecentMap<String, TokenBucket> users;
 
     /** Those of the latest attempt, for {@link #list}. */
     private ThrottleLimits latestLimits = ThrottleLimits.STANDARD;
@@ -58,6 +63,7 @@ public final class FailedLogins {
 
     FailedLogins(Clock clock, Secret key) {
         this.clock = Clocks.monotonic(clock);
+        this.nanos = Clocks.nanos(clock);
         this.key = key;
         this.known = new RecentMap<>(clock, KNOWN, MAX_KNOWN);
         this.tried = new RecentMap<>(clock, DAY, MAX_TRIED);
@@ -77,7 +83,7 @@ public final class FailedLogins {
         if (!isKnown
                 && here.size() >= FREE_PER_ADDRESS
                 && !here.isKnownWrong(password)
-                && limits.rejects(delayOf(attempt.user(), limits))) {
+                && limits.rejects(delayOf(attempt.user()))) {
             return LoginDelay.REJECTED;
         }
         LoginDelay delay = here.begin(password, limits, isKnown, now);
@@ -91,10 +97,8 @@ public final class FailedLogins {
         return known.get(new Place(attempt.user(), attempt.network())).isPresent();
     }
 
-    private Duration delayOf(String user, ThrottleLimits limits) {
-        return users.get(user)
-                .map(wrong -> wrong.delay(limits.perUser(), BURST, clock.millis()))
-                .orElse(Duration.ZERO);
+    private Duration delayOf(String user) {
+        return users.get(user).map(guesses -> guesses.timeUntil(1)).orElse(Duration.ZERO);
     }
 
     /**
@@ -118,11 +122,17 @@ public final class FailedLogins {
         }
         boolean counts = isNew && !isKnown(attempt);
         if (counts && here.size() > FREE_PER_ADDRESS) {
-            LeakyBucket wrong = users.get(attempt.user()).orElseGet(LeakyBucket::new);
-            wrong.add(attempt.limits().perUser(), now);
-            users.put(attempt.user(), wrong);
+            countGuess(attempt.user(), attempt.limits().perUser());
         }
         return counts;
+    }
+
+    private void countGuess(String user, int perMinute) {
+        TokenBucket guesses =
+                users.get(user).orElseGet(() -> new TokenBucket(perMinute, MINUTE, BURST, nanos));
+        guesses.changeRate(perMinute);
+        guesses.take(1);
+        users.put(user, guesses);
     }
 
     /**
@@ -153,7 +163,7 @@ public final class FailedLogins {
     }
 
     private DelayedLogins ofUser(String user, Map<String, TriedPasswords> from) {
-        Duration delay = delayOf(user, latestLimits);
+        Duration delay = delayOf(user);
         for (TriedPasswords passwords : from.values()) {
             Duration here = passwords.delay(latestLimits, clock.millis());
             delay = here.compareTo(delay) > 0 ? here : delay;

@@ -7,11 +7,13 @@ import io.culver.model.login.LoginAttempt.Outcome;
 import io.culver.model.login.LoginDelay;
 import io.culver.model.login.ThrottleLimits;
 import io.culver.model.time.Clocks;
+import io.culver.runtime.TokenBucket;
 import io.culver.runtime.memory.HeapShare;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.function.LongSupplier;
 
 /**
  * The wrong passwords for each user from each trusted address. Behind webmail, the user and a
@@ -24,6 +26,7 @@ final class TrustedGuesses {
     /** With this many, attempts are rejected: delays alone do not stop a guesser who waits. */
     private static final int MOST = 10;
 
+    private static final Duration MINUTE = Duration.ofMinutes(1);
     private static final Duration DAY = Duration.ofDays(1);
 
     /** Each takes up to 1 KiB. */
@@ -33,6 +36,7 @@ final class TrustedGuesses {
             "wrong passwords from a trusted network delay this user there; if it is webmail, list it in culver.imap.client-address-from, and let it name its clients";
 
     private final Clock clock;
+    private final LongSupplier nanos;
     private final Secret key;
     private final MisuseAlarms alarms;
     private final RecentMap<Place, Guesses> places;
@@ -43,19 +47,20 @@ final class TrustedGuesses {
         }
     }
 
-    private static final class Guesses {
+    private final class Guesses {
         private final TriedPasswords tried = new TriedPasswords();
-        private final LeakyBucket wrong = new LeakyBucket();
         private ThrottleLimits limits = ThrottleLimits.STANDARD;
+        private final TokenBucket allowed = new TokenBucket(limits.perUser(), MINUTE, MOST, nanos);
         private OptionalLong reportedAt = OptionalLong.empty();
 
-        int level(long now) {
-            return wrong.level(limits.perUser(), now);
+        /** The wrong passwords that are not wholly forgotten. */
+        int level() {
+            return (int) Math.ceil(MOST - allowed.available());
         }
 
         /** The same for each password, or it would reveal which ones others have tried. */
         LoginDelay delay(long now) {
-            int count = level(now) + tried.suspect(now);
+            int count = level() + tried.suspect(now);
             return count >= MOST
                     ? LoginDelay.REJECTED
                     : LoginDelay.of(limits.delayAfter(count - FREE + 1), true);
@@ -64,6 +69,7 @@ final class TrustedGuesses {
 
     TrustedGuesses(Clock clock, Secret key, MisuseAlarms alarms) {
         this.clock = Clocks.monotonic(clock);
+        this.nanos = Clocks.nanos(clock);
         this.key = key;
         this.alarms = alarms;
         this.places = new RecentMap<>(clock, DAY, MAX_PLACES);
@@ -86,7 +92,7 @@ final class TrustedGuesses {
         long now = clock.millis();
         Guesses here = guesses(attempt);
         if (here.tried.end(attempt.fingerprint(key), outcome, now)) {
-            here.wrong.add(here.limits.perUser(), now);
+            here.allowed.take(1);
             reportOnceADay(attempt, here, now);
         }
         if (here.tried.size() == 0) {
@@ -99,12 +105,13 @@ final class TrustedGuesses {
     private Guesses guesses(LoginAttempt attempt) {
         Guesses here = places.get(Place.of(attempt)).orElseGet(Guesses::new);
         here.limits = attempt.limits();
+        here.allowed.changeRate(here.limits.perUser());
         return here;
     }
 
     private void reportOnceADay(LoginAttempt attempt, Guesses here, long now) {
         boolean isReported = here.reportedAt.stream().anyMatch(it -> now - it < DAY.toMillis());
-        if (here.level(now) > FREE && !isReported) {
+        if (here.level() > FREE && !isReported) {
             here.reportedAt = OptionalLong.of(now);
             alarms.raise(MisuseAlarms.TRUSTED_GUESSES, attempt.address(), attempt.user(), ADVICE)
                     .log("Alarm");
@@ -123,9 +130,7 @@ final class TrustedGuesses {
         LoginDelay delay = here.delay(now);
         Duration wait =
                 delay.isRejected()
-                        ? here.wrong
-                                .delay(here.limits.perUser(), MOST, now)
-                                .plus(here.limits.maxDelay())
+                        ? here.allowed.timeUntil(1).plus(here.limits.maxDelay())
                         : delay.time();
         return new DelayedLogins(place.user, here.tried.wrong(), List.of(place.address), 1, wait);
     }

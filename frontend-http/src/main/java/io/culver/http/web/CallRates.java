@@ -3,21 +3,18 @@ package io.culver.http.web;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import io.culver.model.time.Clocks;
+import io.culver.runtime.TokenBucket;
 import java.time.Clock;
 import java.time.Duration;
-import java.time.Instant;
-import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.LongSupplier;
 
 /** Limits the calls of each token or address, with a burst of one second's calls. Thread-safe. */
 public final class CallRates {
-    private static final Duration BURST = Duration.ofSeconds(1);
+    private static final Duration SECOND = Duration.ofSeconds(1);
 
     private final int perSecond;
-    private final Duration interval;
-    private final Clock clock;
-
-    /** The time up to which each has used its calls. */
-    private final Cache<String, AtomicReference<Instant>> used =
+    private final LongSupplier nanos;
+    private final Cache<String, TokenBucket> buckets =
             Caffeine.newBuilder()
                     .maximumSize(HttpLimits.COUNTED)
                     .expireAfterAccess(Duration.ofHours(1))
@@ -25,8 +22,7 @@ public final class CallRates {
 
     public CallRates(int perSecond, Clock clock) {
         this.perSecond = perSecond;
-        this.interval = BURST.dividedBy(perSecond);
-        this.clock = Clocks.monotonic(clock);
+        this.nanos = Clocks.nanos(clock);
     }
 
     public int perSecond() {
@@ -35,33 +31,24 @@ public final class CallRates {
 
     /** Counts a call. Returns false, and does not count it, if it is one too many. */
     public boolean take(String key) {
-        Instant now = clock.instant();
-        Instant before =
-                used.get(shortened(key), _ -> new AtomicReference<>(now))
-                        .getAndUpdate(it ->
-                                isSpent(it, now)
-                                        ? it
-                                        : (it.isBefore(now) ? now : it).plus(interval));
-        return !isSpent(before, now);
+        return buckets.get(
+                        shortened(key), _ -> new TokenBucket(perSecond, SECOND, perSecond, nanos))
+                .tryTake(1);
     }
 
     /** Whether {@link #take} would return false. */
     public boolean isSpent(String key) {
-        AtomicReference<Instant> time = used.getIfPresent(shortened(key));
-        return time != null && isSpent(time.get(), clock.instant());
-    }
-
-    private boolean isSpent(Instant usedUntil, Instant now) {
-        return usedUntil.plus(interval).isAfter(now.plus(BURST));
+        TokenBucket calls = buckets.getIfPresent(shortened(key));
+        return calls != null && calls.available() < 1;
     }
 
     /** Whether it has made a call within the last hour, and was not forgotten. */
     public boolean isKnown(String key) {
-        return used.getIfPresent(shortened(key)) != null;
+        return buckets.getIfPresent(shortened(key)) != null;
     }
 
     public void forget(String key) {
-        used.invalidate(shortened(key));
+        buckets.invalidate(shortened(key));
     }
 
     /** The end of a token is its secret. */

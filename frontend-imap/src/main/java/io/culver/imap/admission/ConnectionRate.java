@@ -3,9 +3,12 @@ package io.culver.imap.admission;
 import com.github.benmanes.caffeine.cache.Cache;
 import io.culver.imap.limits.FrontendLimits;
 import io.culver.model.Network;
+import io.culver.model.time.Clocks;
+import io.culver.runtime.TokenBucket;
 import java.net.InetAddress;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.function.LongSupplier;
 
 /** Limits how fast each client opens connections. Thread-safe. */
 final class ConnectionRate {
@@ -15,13 +18,13 @@ final class ConnectionRate {
      */
     private static final Duration WINDOW = Duration.ofMinutes(1);
 
-    private final Clock clock;
+    private final LongSupplier nanos;
     private final int perMinute;
     private final int perUser;
     private final Cache<Network, TokenBucket> clients;
 
     ConnectionRate(Clock clock, AdmissionConfig config) {
-        this.clock = clock;
+        this.nanos = Clocks.nanos(clock);
         this.perMinute = config.connectionsPerMinute();
         this.perUser = config.connectionsPerUserAndAddress();
         this.clients =
@@ -42,7 +45,7 @@ final class ConnectionRate {
 
     /** Reverts {@link #allows}. */
     void uncount(InetAddress client, int others) {
-        bucketOf(client).putBack(share(others));
+        bucketOf(client).giveBack(share(others));
     }
 
     private double share(int others) {
@@ -50,10 +53,8 @@ final class ConnectionRate {
     }
 
     private TokenBucket bucketOf(InetAddress client) {
-        return clients.get(Network.ofClient(client), _ -> newBucket());
-    }
-
-    private TokenBucket newBucket() {
-        return new TokenBucket(clock, (double) perMinute / WINDOW.toSeconds(), perMinute);
+        return clients.get(
+                Network.ofClient(client),
+                _ -> new TokenBucket(perMinute, WINDOW, perMinute, nanos));
     }
 }

@@ -8,6 +8,7 @@ import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Network;
 import io.culver.model.time.Clocks;
+import io.culver.runtime.TokenBucket;
 import java.net.InetAddress;
 import java.time.Clock;
 import java.time.Duration;
@@ -74,7 +75,13 @@ final class Users {
     }
 
     private User newUser() {
-        var commands = new TokenBucket(clock, config.commandsPerSecond(), config.commandBurst());
+        Duration second = Duration.ofSeconds(1);
+        var commands =
+                new TokenBucket(
+                        config.commandsPerSecond(),
+                        second,
+                        config.commandBurst(),
+                        Clocks.nanos(clock));
         var searches = new Semaphore(config.searchesPerUser(), true); // fair: first in, first out
         return new User(commands, searches, new ArrayList<>(2));
     }
@@ -104,7 +111,7 @@ final class Users {
 
         @Override
         public Duration countCommand() {
-            return user.commands().take();
+            return user.commands().take(1);
         }
 
         @Override

@@ -1,7 +1,7 @@
 package io.culver.proto.client;
 
+import io.culver.runtime.TokenBucket;
 import java.time.Duration;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
@@ -13,12 +13,11 @@ import java.util.random.RandomGenerator;
  * CallLimits#CALLS_PER_RETRY}. So retries add a tenth to a lasting overload.
  */
 public final class Backoff {
-    private static final int FULL = CallLimits.RETRY_BURST * CallLimits.CALLS_PER_RETRY;
-
     private final Consumer<Duration> pause;
     private final RandomGenerator random;
     private final Runnable onRetry;
-    private final AtomicInteger budget = new AtomicInteger(FULL);
+    private final TokenBucket budget =
+            TokenBucket.withoutRate(CallLimits.RETRY_BURST * CallLimits.CALLS_PER_RETRY);
 
     /**
      * @param pause blocks for the given time
@@ -39,15 +38,12 @@ public final class Backoff {
     }
 
     void countCall() {
-        if (budget.get() < FULL) {
-            budget.incrementAndGet();
-        }
+        budget.giveBack(1);
     }
 
     /** Takes one retry from the budget; false if it has none. */
     boolean trySpend() {
-        int cost = CallLimits.CALLS_PER_RETRY;
-        return budget.getAndUpdate(left -> left >= cost ? left - cost : left) >= cost;
+        return budget.tryTake(CallLimits.CALLS_PER_RETRY);
     }
 
     /** Pauses for 50 to 150 % of this time, so that calls that failed together return apart. */

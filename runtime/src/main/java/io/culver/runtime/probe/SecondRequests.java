@@ -1,5 +1,6 @@
 package io.culver.runtime.probe;
 
+import io.culver.runtime.TokenBucket;
 import java.time.Duration;
 
 /**
@@ -16,16 +17,14 @@ public final class SecondRequests {
     /** Second requests that can be saved up: enough until a slow source is passed over. */
     static final int BURST = 100;
 
-    private int credit = BURST * COST;
+    private final TokenBucket credit = TokenBucket.withoutRate(BURST * COST);
 
-    public synchronized void countFirst() {
-        credit = Math.min(credit + 1, BURST * COST);
+    public void countFirst() {
+        credit.giveBack(1);
     }
 
     /** Takes one second request from the budget; false if it has none. */
-    public synchronized boolean trySpend() {
-        boolean hasOne = credit >= COST;
-        credit -= hasOne ? COST : 0;
-        return hasOne;
+    public boolean trySpend() {
+        return credit.tryTake(COST);
     }
 }

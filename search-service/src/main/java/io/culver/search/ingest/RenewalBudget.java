@@ -1,8 +1,8 @@
 package io.culver.search.ingest;
 
 import io.culver.model.DataSize;
+import io.culver.runtime.TokenBucket;
 import java.time.Duration;
-import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
@@ -16,28 +16,20 @@ public final class RenewalBudget {
     /** An idle node saves up for this long, so that a small account is renewed at once. */
     static final Duration SAVED = Duration.ofSeconds(10);
 
-    private final DataSize perSecond;
-    private final LongSupplier nanos;
-
-    /** The time up to which the budget is spent. */
-    private long spentUntil;
+    private final TokenBucket octets;
 
     public RenewalBudget(DataSize perSecond, LongSupplier nanos) {
-        this.perSecond = perSecond;
-        this.nanos = nanos;
-        spentUntil = nanos.getAsLong() - SAVED.toNanos();
+        double saved = (double) perSecond.octets() * (double) SAVED.toSeconds();
+        octets = new TokenBucket(saved, SAVED, saved, nanos);
     }
 
-    synchronized void count(long messageOctets) {
-        spentUntil =
-                Math.max(spentUntil, nanos.getAsLong() - SAVED.toNanos())
-                        + TimeUnit.SECONDS.toNanos(Math.max(messageOctets, LEAST_OCTETS))
-                                / perSecond.octets();
+    void count(long messageOctets) {
+        octets.take((double) Math.max(messageOctets, LEAST_OCTETS));
     }
 
     /** The time until more may be read. */
-    synchronized Duration debt() {
-        return Duration.ofNanos(Math.max(0, spentUntil - nanos.getAsLong()));
+    Duration debt() {
+        return octets.timeUntil(0);
     }
 
     void await() throws InterruptedException {

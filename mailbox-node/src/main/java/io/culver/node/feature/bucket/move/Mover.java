@@ -55,7 +55,7 @@ public final class Mover {
     public Mover(ObjectEnvironment environment, MoverPorts ports, Store source) {
         this.environment = environment;
         this.ports = ports;
-        pace = new Pace(environment);
+        pace = new Pace(environment.config().rate(), environment.clock(), environment.pause());
         packer = new Packer(environment, ports, source, pace);
         check = new ParcelCheck(environment, pace);
         deletion = new RowDeletion(environment, ports, check, pace);

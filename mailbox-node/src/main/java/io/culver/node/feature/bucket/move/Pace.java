@@ -1,11 +1,13 @@
 package io.culver.node.feature.bucket.move;
 
 import io.culver.mailbox.limits.ObjectLimits;
+import io.culver.mailbox.owner.Pause;
 import io.culver.mailbox.work.Step;
+import io.culver.model.DataSize;
 import io.culver.model.time.Clocks;
-import io.culver.node.feature.bucket.access.ObjectEnvironment;
+import io.culver.runtime.TokenBucket;
+import java.time.Clock;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.Semaphore;
 
@@ -14,12 +16,15 @@ final class Pace {
     /** Shorter pauses are saved up. */
     private static final Duration LEAST_PAUSE = Duration.ofMillis(2);
 
-    private final ObjectEnvironment environment;
+    private final Pause pause;
+    private final TokenBucket rate;
     private final Semaphore parcels = new Semaphore(ObjectLimits.PARCELS_AT_ONCE, true);
-    private Instant next = Instant.EPOCH;
 
-    Pace(ObjectEnvironment environment) {
-        this.environment = environment;
+    Pace(DataSize perSecond, Clock clock, Pause pause) {
+        this.pause = pause;
+        this.rate =
+                new TokenBucket(
+                        (double) perSecond.octets(), Duration.ofSeconds(1), 0, Clocks.nanos(clock));
     }
 
     /**
@@ -27,25 +32,10 @@ final class Pace {
      * {@link CancellationException} when the node stops.
      */
     void chunk(int octets) {
-        Duration wait = reserve(Math.max(octets, ObjectLimits.PACED_OCTETS));
-        Step.pause(
-                0,
-                () ->
-                        environment
-                                .pause()
-                                .forAbout(wait.compareTo(LEAST_PAUSE) < 0 ? Duration.ZERO : wait));
-    }
-
-    private synchronized Duration reserve(long octets) {
-        Instant now = Clocks.monotonic(environment.clock()).instant();
-        boolean isSetBack = next.isAfter(now.plusSeconds(1));
-        Instant begin = next.isBefore(now) || isSetBack ? now : next;
-        next =
-                begin.plusNanos(
-                        octets
-                                * Duration.ofSeconds(1).toNanos()
-                                / environment.config().rate().octets());
-        return Duration.between(now, begin);
+        // A chunk waits only for the earlier ones, so its own time passes while it is handled.
+        Duration wait = rate.timeUntil(0);
+        rate.take(Math.max(octets, ObjectLimits.PACED_OCTETS));
+        Step.pause(0, () -> pause.forAbout(wait.compareTo(LEAST_PAUSE) < 0 ? Duration.ZERO : wait));
     }
 
     /** Runs work that has a parcel in memory. */

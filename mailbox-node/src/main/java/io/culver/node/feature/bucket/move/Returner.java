@@ -51,7 +51,7 @@ public final class Returner {
         metas = readers.messages();
         source = readers.blobs().uncached();
         rows = environment.store().blobs().uncached();
-        pace = new Pace(environment);
+        pace = new Pace(environment.config().rate(), environment.clock(), environment.pause());
     }
 
     /** Stops moving on all nodes, and returns the number of this return. */
