@@ -16,6 +16,7 @@ import io.culver.proto.client.Calls;
 import io.culver.proto.dialogue.DialogueRules;
 import io.culver.proto.dialogue.RuleStreams;
 import io.culver.proto.routing.Nodes;
+import io.culver.runtime.memory.HeapShare;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.UncheckedIOException;
@@ -72,7 +73,7 @@ public final class LmtpFrontend implements AutoCloseable {
                         config.maxMessage(),
                         config.directory(),
                         spoolFailures(meters),
-                        new Semaphore(LmtpLimits.ALL_IN_MEMORY),
+                        new Semaphore(HeapShare.ARRIVING_MAIL.entries(LmtpLimits.COPIES_IN_MEMORY)),
                         config.proxies(),
                         store,
                         deliveries,

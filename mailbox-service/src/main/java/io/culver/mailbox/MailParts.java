@@ -39,6 +39,7 @@ import io.culver.mailbox.upkeep.VerifyAccount;
 import io.culver.mailbox.watch.NewMailNotices;
 import io.culver.mailbox.watch.Watches;
 import io.culver.model.DataSize;
+import io.culver.runtime.memory.HeapShare;
 import io.grpc.BindableService;
 import io.grpc.Context;
 import java.util.List;
@@ -155,7 +156,11 @@ public record MailParts(
                         () -> Context.current().isCancelled());
         var texts = new TextAnswers(owners, textSearch, scan);
         var search = new SearchMessages(owners, texts);
-        var sortHeap = new DataSize(config.accountHeap().octets() / 2);
+        var sortHeap =
+                new DataSize(
+                        Math.min(
+                                config.accountHeap().octets() / 2,
+                                HeapShare.SORT_KEYS.size().octets()));
         var sortKeys = new SortKeys(describe, store, sortHeap, threads);
         var messages =
                 new MessagesGrpcService.UseCases(

@@ -3,12 +3,15 @@ package io.culver.mailbox;
 import io.culver.accounts.AccountsConfig;
 import io.culver.model.DataSize;
 import io.culver.model.QuotaLimits;
+import io.culver.runtime.memory.Heap;
+import io.culver.runtime.memory.HeapShare;
 import java.time.Duration;
+import java.util.Optional;
 
 /**
  * The settings of the mailbox service.
  *
- * @param accountHeap heap for loaded accounts; sort keys may take half as much again
+ * @param accountHeap heap for loaded accounts; sort keys may take up to half as much again
  * @param retention how long deleted mail can be restored
  * @param sweptPerSecond accounts per second that are checked for mail beyond the retention; none if
  *     zero
@@ -35,7 +38,7 @@ public record MailboxServiceConfig(
     private static final int MOST_SCANNED_MESSAGES = 100_000;
     private static final int MOST_SWEPT_PER_SECOND = 1000;
 
-    /** Sort keys take half as much again, and calls need the rest. */
+    /** With more, the other shares of the heap would become too small to work with. */
     private static final int MOST_ACCOUNT_HEAP_PERCENT = 50;
 
     public MailboxServiceConfig {
@@ -62,6 +65,7 @@ public record MailboxServiceConfig(
                     "account-heap-percent must be 1 to %s, not %s"
                             .formatted(MOST_ACCOUNT_HEAP_PERCENT, percent));
         }
-        return new DataSize(Runtime.getRuntime().maxMemory() / 100 * percent);
+        return new Heap(Heap.ofThisProcess().size(), Optional.empty(), percent)
+                .sizeOf(HeapShare.ACCOUNTS);
     }
 }

@@ -8,6 +8,7 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.model.AccountId;
 import io.culver.model.LoginName;
 import io.culver.model.Secret;
+import io.culver.runtime.memory.Heap;
 import io.culver.standalone.administration.AdministrationClient;
 import io.culver.standalone.config.Settings;
 import io.culver.standalone.server.CulverServer;
@@ -92,8 +93,7 @@ public final class Commands {
         PrintStream before = System.out;
         System.setOut(new PrintStream(output, true, StandardCharsets.UTF_8));
         try {
-            assertEquals(
-                    exit, Culver.run(arguments), () -> output.toString(StandardCharsets.UTF_8));
+            assertEquals(exit, exitOf(arguments), () -> output.toString(StandardCharsets.UTF_8));
         } finally {
             System.setOut(before);
         }
@@ -126,7 +126,7 @@ public final class Commands {
         int exit;
         System.setErr(new PrintStream(output, true, StandardCharsets.UTF_8));
         try {
-            exit = Culver.run(arguments);
+            exit = exitOf(arguments);
         } finally {
             System.setErr(before);
         }
@@ -138,5 +138,15 @@ public final class Commands {
         assertNotEquals(0, exit);
         assertEquals(1, lines.size(), () -> output.toString(StandardCharsets.UTF_8));
         assertTrue(lines.getFirst().contains(text), lines.getFirst());
+    }
+
+    /** Even a server that fails to start divides the heap, which later tests must not inherit. */
+    private static int exitOf(String... arguments) {
+        Heap before = Heap.ofThisProcess();
+        try {
+            return Culver.run(arguments);
+        } finally {
+            before.adopt();
+        }
     }
 }

@@ -24,6 +24,7 @@ import io.culver.model.login.PastAlarms;
 import io.culver.model.login.PastLogins;
 import io.culver.model.time.Clocks;
 import io.culver.runtime.Parallel;
+import io.culver.runtime.memory.HeapShare;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Clock;
 import java.time.Duration;
@@ -99,18 +100,19 @@ public final class LoginHistory {
         this.background = background;
         this.clock = clock;
         this.random = random;
-        successes = counts(LoginHistoryLimits.COUNTED_LOGINS, LoginHistoryLimits.LOGINS_COUNTED);
-        failures = counts(LoginHistoryLimits.COUNTED_FAILURES, LoginHistoryLimits.FAILURES_COUNTED);
+        successes = counts(HeapShare.KNOWN_LOGINS, LoginHistoryLimits.LOGINS_COUNTED);
+        // Failures have a share of their own, so that guesses displace no known client.
+        failures = counts(HeapShare.WRONG_PASSWORDS, LoginHistoryLimits.FAILURES_COUNTED);
     }
 
     private Cache<Kind, Repeated> countsOf(Kind kind) {
         return kind.account().isPresent() ? successes : failures;
     }
 
-    private Cache<Kind, Repeated> counts(int most, Duration time) {
+    private Cache<Kind, Repeated> counts(HeapShare share, Duration time) {
         Ticker ticker = () -> Clocks.ticks(clock);
         return Caffeine.newBuilder()
-                .maximumSize(most)
+                .maximumSize(share.entries(LoginHistoryLimits.COUNTED_OCTETS))
                 .expireAfterWrite(time)
                 .ticker(ticker)
                 .executor(Runnable::run)

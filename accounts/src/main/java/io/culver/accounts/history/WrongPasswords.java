@@ -5,6 +5,7 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import io.culver.accounts.limits.LoginHistoryLimits;
 import io.culver.model.Secret;
 import io.culver.model.login.LoginRequest;
+import io.culver.runtime.memory.HeapShare;
 import java.util.random.RandomGenerator;
 
 /**
@@ -15,7 +16,8 @@ final class WrongPasswords {
     private final Secret key;
     private final Cache<Long, Boolean> seen =
             Caffeine.newBuilder()
-                    .maximumSize(LoginHistoryLimits.COUNTED_FAILURES)
+                    .maximumSize(
+                            HeapShare.WRONG_PASSWORDS.entries(LoginHistoryLimits.COUNTED_OCTETS))
                     .executor(Runnable::run)
                     .build();
 

@@ -1,6 +1,5 @@
 package io.culver.accounts.limits;
 
-import io.culver.runtime.memory.HeapShare;
 import java.time.Duration;
 
 /** The bounds of login histories, with their reasons. */
@@ -26,11 +25,8 @@ public final class LoginHistoryLimits {
     /** The same for failures, which must be stored soon: alarms count them. */
     public static final Duration FAILURES_COUNTED = Duration.ofHours(1);
 
-    /** Clients whose repeated logins are counted: about 500 octets each, in 3 % of the heap. */
-    public static final int COUNTED_LOGINS = HeapShare.OF_THIS_PROCESS.entries(3, 500);
-
-    /** The same for failures, so that guesses displace no known client. */
-    public static final int COUNTED_FAILURES = HeapShare.OF_THIS_PROCESS.entries(1, 500);
+    /** The heap of a client whose repeated logins or failures are counted. */
+    public static final int COUNTED_OCTETS = 500;
 
     /**
      * Failed logins from unknown networks within a day: with this many, a login from a new network

@@ -81,7 +81,7 @@ public final class Passwords implements AutoCloseable {
         int queue = hashingThreads * AccountLimits.HASHING_QUEUE;
         logins = new HashingPool(hashingThreads, cores, queue, AccountLimits.HASHING_WAIT);
         newPasswords = HashingPool.patient(Math.ceilDiv(hashingThreads, 4), cores);
-        verified = new VerifiedCredentials(clock, remembered, HeapShare.OF_THIS_PROCESS);
+        verified = new VerifiedCredentials(clock, remembered, HeapShare.VERIFIED_PASSWORDS.size());
         this.meters = meters;
         // An alarm on a counter misses the first refusals unless the counter exists before them.
         meters.counter("culver_limit_hits_total", "limit", "hashing-wait");

@@ -4,11 +4,11 @@ import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.Ticker;
 import io.culver.accounts.store.DirectoryEntry;
+import io.culver.model.DataSize;
 import io.culver.model.Octets;
 import io.culver.model.Secret;
 import io.culver.model.Sha256;
 import io.culver.model.time.Clocks;
-import io.culver.runtime.memory.HeapShare;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Duration;
@@ -20,16 +20,15 @@ import javax.crypto.Mac;
  * the same at all nodes, valid for one user only, and no longer once the password is changed.
  */
 public final class VerifiedCredentials {
-    private static final int HEAP_PERCENT = 3;
     private static final int ENTRY_OCTETS = 200;
 
     private final Cache<Octets, Boolean> verified;
 
-    VerifiedCredentials(Clock clock, Duration remembered, HeapShare heap) {
+    VerifiedCredentials(Clock clock, Duration remembered, DataSize heap) {
         Ticker ticker = () -> Clocks.ticks(clock);
         verified =
                 Caffeine.newBuilder()
-                        .maximumSize(heap.entries(HEAP_PERCENT, ENTRY_OCTETS))
+                        .maximumSize(heap.octets() / ENTRY_OCTETS)
                         .expireAfterWrite(remembered)
                         .ticker(ticker)
                         .executor(Runnable::run)

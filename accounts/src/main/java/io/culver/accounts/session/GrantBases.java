@@ -21,7 +21,6 @@ import org.slf4j.LoggerFactory;
 final class GrantBases {
     private static final Logger log = LoggerFactory.getLogger(GrantBases.class);
 
-    private static final int HEAP_PERCENT = 2;
     private static final int ENTRY_OCTETS = 400;
 
     private record Read(Instant time, PresentCredentials.Found found) {}
@@ -29,7 +28,7 @@ final class GrantBases {
     private final PresentCredentials credentials;
     private final Cache<AccountId, Read> reads =
             Caffeine.newBuilder()
-                    .maximumSize(HeapShare.OF_THIS_PROCESS.entries(HEAP_PERCENT, ENTRY_OCTETS))
+                    .maximumSize(HeapShare.GRANTS.entries(ENTRY_OCTETS))
                     .executor(Runnable::run)
                     .build();
 

@@ -42,8 +42,8 @@ public final class Grants {
     /** How long a grant is valid unless it is renewed. */
     public static final Duration VALIDITY = Duration.ofMinutes(15);
 
-    /** Grants that have been checked: less than 1 KiB each, in 2 % of the heap. */
-    private static final int CHECKED = HeapShare.OF_THIS_PROCESS.entries(2, 1024);
+    /** The heap of a grant that has been checked. */
+    private static final int CHECKED_OCTETS = 1024;
 
     private static final byte UNSIGNED = 0;
     private static final byte SIGNED = 1;
@@ -57,7 +57,10 @@ public final class Grants {
     private volatile Predicate<LoginName> isSuspended = _ -> false;
     private volatile Optional<GrantBases> bases = Optional.empty();
     private final Cache<Octets, Grant> checked =
-            Caffeine.newBuilder().maximumSize(CHECKED).expireAfterWrite(VALIDITY).build();
+            Caffeine.newBuilder()
+                    .maximumSize(HeapShare.GRANTS.entries(CHECKED_OCTETS))
+                    .expireAfterWrite(VALIDITY)
+                    .build();
 
     /**
      * Uses the keys of this store.
@@ -67,7 +70,7 @@ public final class Grants {
     public Grants(GrantRecords records, Clock clock, RandomGenerator random) {
         this.records = records;
         this.clock = clock;
-        this.sessionEnds = new SessionEnds(records, clock, HeapShare.OF_THIS_PROCESS);
+        this.sessionEnds = new SessionEnds(records, clock);
         this.keys = new GrantKeys(records, clock, random);
     }
 

@@ -29,7 +29,6 @@ final class SessionEnds {
     /** How long a read serves. Grants are renewed after a third of their time. */
     static final Duration AGE = Grants.VALIDITY.dividedBy(3);
 
-    private static final int HEAP_PERCENT = 2;
     private static final int ENTRY_OCTETS = 200;
 
     private final GrantRecords records;
@@ -45,12 +44,12 @@ final class SessionEnds {
         }
     }
 
-    SessionEnds(GrantRecords records, Clock clock, HeapShare heap) {
+    SessionEnds(GrantRecords records, Clock clock) {
         this.records = records;
         this.clock = clock;
         reads =
                 Caffeine.newBuilder()
-                        .maximumWeight(heap.entries(HEAP_PERCENT, ENTRY_OCTETS))
+                        .maximumWeight(HeapShare.GRANTS.entries(ENTRY_OCTETS))
                         .<AccountId, Read>weigher((_, read) -> 1 + read.ends().size())
                         .executor(Runnable::run)
                         .build();

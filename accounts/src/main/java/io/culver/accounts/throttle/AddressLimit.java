@@ -17,8 +17,7 @@ final class AddressLimit implements AddressCounts {
     /** How long an address is remembered after its last wrong password. */
     private static final Duration MEMORY = Duration.ofDays(1);
 
-    /** Each takes about 350 octets. */
-    private static final int MAX_ADDRESSES = HeapShare.OF_THIS_PROCESS.entries(2, 350);
+    private static final int ADDRESS_OCTETS = 350;
 
     private final Clock clock;
     private final LongSupplier nanos;
@@ -45,7 +44,8 @@ final class AddressLimit implements AddressCounts {
         this.clock = Clocks.monotonic(clock);
         this.nanos = Clocks.nanos(clock);
         this.alarms = alarms;
-        this.addresses = new RecentMap<>(clock, MEMORY, MAX_ADDRESSES);
+        this.addresses =
+                new RecentMap<>(clock, MEMORY, HeapShare.WRONG_PASSWORDS.entries(ADDRESS_OCTETS));
     }
 
     @Override

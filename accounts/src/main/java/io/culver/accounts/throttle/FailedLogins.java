@@ -39,14 +39,14 @@ public final class FailedLogins {
     /** Further wrong passwords for a user, from all addresses, before their rate is limited. */
     private static final int BURST = 20;
 
-    /** Pairs of a user and a network: each takes about 250 octets. */
-    private static final int MAX_KNOWN = HeapShare.OF_THIS_PROCESS.entries(4, 250);
+    /** The heap of a pair of a user and a network. */
+    private static final int KNOWN_OCTETS = 250;
 
-    /** Pairs of a user and an address with wrong passwords: each takes up to 1 KiB. */
-    private static final int MAX_TRIED = HeapShare.OF_THIS_PROCESS.entries(3, 1024);
+    /** The heap of a pair of a user and an address with wrong passwords. */
+    private static final int TRIED_OCTETS = 1024;
 
-    /** Users with wrong passwords: each takes about 200 octets. */
-    private static final int MAX_USERS = HeapShare.OF_THIS_PROCESS.entries(1, 200);
+    /** The heap of a user with wrong passwords. */
+    private static final int USER_OCTETS = 200;
 
     private final Clock clock;
     private final LongSupplier nanos;
@@ -65,9 +65,9 @@ public final class FailedLogins {
         this.clock = Clocks.monotonic(clock);
         this.nanos = Clocks.nanos(clock);
         this.key = key;
-        this.known = new RecentMap<>(clock, KNOWN, MAX_KNOWN);
-        this.tried = new RecentMap<>(clock, DAY, MAX_TRIED);
-        this.users = new RecentMap<>(clock, DAY, MAX_USERS);
+        this.known = new RecentMap<>(clock, KNOWN, HeapShare.KNOWN_LOGINS.entries(KNOWN_OCTETS));
+        this.tried = new RecentMap<>(clock, DAY, HeapShare.WRONG_PASSWORDS.entries(TRIED_OCTETS));
+        this.users = new RecentMap<>(clock, DAY, HeapShare.WRONG_PASSWORDS.entries(USER_OCTETS));
     }
 
     /** Begins an attempt, which must be ended unless it is rejected. */

@@ -29,8 +29,7 @@ final class TrustedGuesses {
     private static final Duration MINUTE = Duration.ofMinutes(1);
     private static final Duration DAY = Duration.ofDays(1);
 
-    /** Each takes up to 1 KiB. */
-    private static final int MAX_PLACES = HeapShare.OF_THIS_PROCESS.entries(2, 1024);
+    private static final int PLACE_OCTETS = 1024;
 
     private static final String ADVICE =
             "wrong passwords from a trusted network delay this user there; if it is webmail, list it in culver.imap.client-address-from, and let it name its clients";
@@ -72,7 +71,7 @@ final class TrustedGuesses {
         this.nanos = Clocks.nanos(clock);
         this.key = key;
         this.alarms = alarms;
-        this.places = new RecentMap<>(clock, DAY, MAX_PLACES);
+        this.places = new RecentMap<>(clock, DAY, HeapShare.WRONG_PASSWORDS.entries(PLACE_OCTETS));
     }
 
     /** Begins an attempt, which must be ended unless it is rejected. */

@@ -13,7 +13,6 @@ import io.culver.model.LoginName;
 import io.culver.model.NewAccount.Credential;
 import io.culver.model.Octets;
 import io.culver.model.Secret;
-import io.culver.runtime.memory.HeapShare;
 import io.micrometer.core.instrument.simple.SimpleConfig;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.nio.ByteBuffer;
@@ -146,9 +145,7 @@ class PasswordsTest {
     void remembersNoMorePasswordsThanItsShareOfTheHeapHolds() {
         var cache =
                 new VerifiedCredentials(
-                        Clock.systemUTC(),
-                        Passwords.REMEMBERED,
-                        new HeapShare(DataSize.ofMebibytes(256)));
+                        Clock.systemUTC(), Passwords.REMEMBERED, DataSize.ofMebibytes(8));
         List<Octets> all =
                 IntStream.range(0, 200_000)
                         .mapToObj(it -> Octets.wrap(ByteBuffer.allocate(32).putInt(it).array()))
@@ -156,7 +153,7 @@ class PasswordsTest {
 
         all.forEach(cache::add);
 
-        assertEquals(40_265, all.stream().filter(cache::contains).count());
+        assertEquals(41_943, all.stream().filter(cache::contains).count());
     }
 
     @Test

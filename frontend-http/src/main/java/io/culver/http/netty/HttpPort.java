@@ -45,10 +45,7 @@ public final class HttpPort implements AutoCloseable {
             Duration patience,
             int connections,
             int connectionsOfAddress) {
-        /**
-         * With the limits of the API and the console. A connection can hold a form and its buffers;
-         * all of them get a quarter of the heap.
-         */
+        /** With the limits of the API and the console. */
         public Config(
                 InetSocketAddress address,
                 Optional<Tls> tls,
@@ -61,7 +58,7 @@ public final class HttpPort implements AutoCloseable {
                     patience,
                     Math.min(
                             HttpLimits.CONNECTIONS,
-                            HeapShare.OF_THIS_PROCESS.entries(25, 192 * 1024)),
+                            HeapShare.HTTP_CONNECTIONS.entries(HttpLimits.CONNECTION_OCTETS)),
                     HttpLimits.CONNECTIONS_OF_ADDRESS);
         }
 

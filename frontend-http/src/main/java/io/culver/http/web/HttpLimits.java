@@ -27,6 +27,9 @@ public final class HttpLimits {
 
     public static final int CONNECTIONS = 10_000;
 
+    /** The heap of a connection with small arguments or a form. */
+    public static final int CONNECTION_OCTETS = 48 * 1024 + SMALL_JSON_OCTETS;
+
     /** Of one address, unless it is a trusted proxy. */
     public static final int CONNECTIONS_OF_ADDRESS = 500;
 

@@ -4,6 +4,7 @@ import com.github.benmanes.caffeine.cache.Cache;
 import io.culver.imap.limits.FrontendLimits;
 import io.culver.model.LoginName;
 import io.culver.model.Network;
+import io.culver.runtime.memory.HeapShare;
 import java.net.InetAddress;
 import java.time.Clock;
 import java.util.BitSet;
@@ -22,7 +23,9 @@ final class AddressUsers {
 
     AddressUsers(Clock clock) {
         users =
-                Caches.ofAtMost(FrontendLimits.REMEMBERED_CLIENTS, clock)
+                Caches.ofAtMost(
+                                HeapShare.COUNTED_CLIENTS.entries(FrontendLimits.CLIENT_OCTETS),
+                                clock)
                         .expireAfterWrite(FrontendLimits.ADDRESS_MEMORY)
                         .build();
     }

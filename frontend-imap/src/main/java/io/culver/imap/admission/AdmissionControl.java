@@ -9,6 +9,7 @@ import io.culver.model.LoginName;
 import io.culver.model.Secret;
 import io.culver.model.login.LoginAttempt;
 import io.culver.model.login.ThrottleLimits;
+import io.culver.runtime.memory.HeapShare;
 import java.net.InetAddress;
 import java.time.Clock;
 import java.util.Optional;
@@ -17,6 +18,9 @@ import java.util.Optional;
 public final class AdmissionControl {
 
     private final HandleShare handles = FileHandles.OF_THIS_PROCESS.clients();
+    private final int room = HeapShare.IMAP_CONNECTIONS.entries(FrontendLimits.CONNECTION_OCTETS);
+    private final int roomBeforeLogin =
+            HeapShare.CONNECTIONS_BEFORE_LOGIN.entries(FrontendLimits.BEFORE_LOGIN_OCTETS);
     private final AdmissionConfig config;
     private final ConnectionRate rate;
     private final AddressUsers addressUsers;
@@ -56,7 +60,8 @@ public final class AdmissionControl {
      * How many connections may be unauthenticated at the same time. They leave handles to users.
      */
     public int connectionsBeforeLogin() {
-        return Math.min(config.connectionsBeforeLogin(), handles.size() / 2);
+        return Math.min(
+                config.connectionsBeforeLogin(), Math.min(roomBeforeLogin, handles.size() / 2));
     }
 
     /**
@@ -64,7 +69,7 @@ public final class AdmissionControl {
      * client.
      */
     public boolean hasRoomBeside(int connections) {
-        boolean has = connections < FrontendLimits.CONNECTIONS && !handles.isNearlyUsed();
+        boolean has = connections < room && !handles.isNearlyUsed();
         if (!has) {
             hits.count(ClientLimit.CONNECTIONS);
         }

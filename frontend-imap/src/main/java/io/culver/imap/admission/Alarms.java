@@ -5,6 +5,7 @@ import io.culver.imap.limits.FrontendLimits;
 import io.culver.imap.limits.LimitHits;
 import io.culver.model.LoginName;
 import io.culver.proto.log.AuditLine;
+import io.culver.runtime.memory.HeapShare;
 import java.net.InetAddress;
 import java.time.Clock;
 import java.util.concurrent.atomic.AtomicLong;
@@ -21,7 +22,9 @@ final class Alarms {
     Alarms(Clock clock, LimitHits hits) {
         this.hits = hits;
         downloads =
-                Caches.ofAtMost(FrontendLimits.REMEMBERED_CLIENTS, clock)
+                Caches.ofAtMost(
+                                HeapShare.COUNTED_CLIENTS.entries(FrontendLimits.CLIENT_OCTETS),
+                                clock)
                         .expireAfterWrite(FrontendLimits.ALARM_PERIOD)
                         .build();
     }

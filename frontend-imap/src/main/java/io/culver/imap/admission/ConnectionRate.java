@@ -5,6 +5,7 @@ import io.culver.imap.limits.FrontendLimits;
 import io.culver.model.Network;
 import io.culver.model.time.Clocks;
 import io.culver.runtime.TokenBucket;
+import io.culver.runtime.memory.HeapShare;
 import java.net.InetAddress;
 import java.time.Clock;
 import java.time.Duration;
@@ -28,7 +29,9 @@ final class ConnectionRate {
         this.perMinute = config.connectionsPerMinute();
         this.perUser = config.connectionsPerUserAndAddress();
         this.clients =
-                Caches.ofAtMost(FrontendLimits.REMEMBERED_CLIENTS, clock)
+                Caches.ofAtMost(
+                                HeapShare.COUNTED_CLIENTS.entries(FrontendLimits.CLIENT_OCTETS),
+                                clock)
                         .expireAfterAccess(WINDOW)
                         .build();
     }

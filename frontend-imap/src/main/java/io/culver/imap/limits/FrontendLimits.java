@@ -1,7 +1,6 @@
 package io.culver.imap.limits;
 
 import io.culver.model.DataSize;
-import io.culver.runtime.memory.HeapShare;
 import java.time.Duration;
 
 /**
@@ -185,13 +184,6 @@ public final class FrontendLimits {
     public static final int UNSENT_READS = 16 * 1024 * 1024;
 
     /**
-     * The places in decoded parts that are remembered, 1 % of the heap: each MiB covers 80 MiB of
-     * mail.
-     */
-    public static final DataSize DECODED_PARTS =
-            new DataSize(HeapShare.OF_THIS_PROCESS.entries(1, 1));
-
-    /**
      * How long one command may compare names with patterns. Usual ones take milliseconds for the
      * most mailboxes.
      */
@@ -266,8 +258,11 @@ public final class FrontendLimits {
     /** New connections of one client: mail programs open about five at once. */
     public static final int CONNECTIONS_PER_MINUTE = 120;
 
-    /** All unauthenticated connections: each may use about 48 KiB, together 240 MiB. */
+    /** All unauthenticated connections, if the memory has room for them. */
     public static final int CONNECTIONS_BEFORE_LOGIN = 5_000;
+
+    /** The buffers that one of them can fill. */
+    public static final int BEFORE_LOGIN_OCTETS = 48 * 1024;
 
     /** The connections of a user: mail programs keep about five on each device. */
     public static final int CONNECTIONS_PER_USER = 100;
@@ -290,15 +285,11 @@ public final class FrontendLimits {
     /** Searches of a user at the same time: each may read all of the user's mail. */
     public static final int SEARCHES_PER_USER = 2;
 
-    /**
-     * All connections. An idle one takes 5 KiB; they may have half of the heap, but for the 24 MiB
-     * that a front end needs without any.
-     */
-    public static final int CONNECTIONS =
-            Math.max(1_000, HeapShare.OF_THIS_PROCESS.entries(50, 5 * 1024) - 24 * 1024 / 5);
+    /** The heap of an idle connection. */
+    public static final int CONNECTION_OCTETS = 5 * 1024;
 
-    /** Clients whose connections and users are counted: each takes up to 512 octets. */
-    public static final int REMEMBERED_CLIENTS = HeapShare.OF_THIS_PROCESS.entries(1, 512);
+    /** The heap of a client whose connections or users are counted. */
+    public static final int CLIENT_OCTETS = 512;
 
     /** How long users are watched for alarms about misuse. */
     public static final Duration ALARM_PERIOD = Duration.ofDays(1);
@@ -311,10 +302,6 @@ public final class FrontendLimits {
 
     /** How long the users who log in from an address are remembered. */
     public static final Duration ADDRESS_MEMORY = Duration.ofDays(30);
-
-    /** The cache of FETCH, 6 % of the heap: each MiB has about 1,000 envelopes and structures. */
-    public static final DataSize FETCH_CACHE =
-            new DataSize(HeapShare.OF_THIS_PROCESS.entries(6, 1));
 
     /** Uncached messages of a FETCH from which on they are cached only if it is repeated. */
     public static final int FETCH_CACHE_DOWNLOAD = 100;

@@ -55,7 +55,7 @@ class AdmissionControlTest {
 
     @Test
     void limitsAllConnectionsByTheHeap() {
-        int most = (int) ((Runtime.getRuntime().maxMemory() - (48 << 20)) / (10 * 1024));
+        int most = (int) (Runtime.getRuntime().maxMemory() * 12 / 100 / (5 * 1024));
         assertTrue(admission.hasRoomBeside(most - 3));
         assertFalse(admission.hasRoomBeside(most + 3));
         assertEquals(1, hits("connections"));

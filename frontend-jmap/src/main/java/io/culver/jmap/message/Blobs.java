@@ -45,10 +45,10 @@ public final class Blobs {
 
     private static final int PIECE = 16 << 10;
 
-    /** What downloads have learnt of large parts, for further ranges of them. 1 % of the heap. */
+    /** What downloads have learnt of large parts, for further ranges of them. */
     private static final Cache<PartKey, DecodedPart> PARTS =
             Caffeine.newBuilder()
-                    .maximumWeight(HeapShare.OF_THIS_PROCESS.entries(1, 1))
+                    .maximumWeight(HeapShare.DECODED_PARTS.size().octets())
                     .weigher((PartKey _, DecodedPart part) -> part.weight())
                     .executor(Runnable::run)
                     .build();

@@ -1,6 +1,5 @@
 package io.culver.lmtp.limits;
 
-import io.culver.runtime.memory.HeapShare;
 import java.time.Duration;
 
 /** The bounds of LMTP sessions. */
@@ -43,8 +42,8 @@ public final class LmtpLimits {
     /** Octets of a message that are held in memory; the rest is in a file. */
     public static final int IN_MEMORY = 256 * 1024;
 
-    /** Those octets of all sessions. With their copies, they take up to 45 % of the heap. */
-    public static final int ALL_IN_MEMORY = HeapShare.OF_THIS_PROCESS.entries(15, 1);
+    /** The heap that each of those octets takes, with its copies. */
+    public static final int COPIES_IN_MEMORY = 3;
 
     /** Octets that are received at once: most messages are shorter. */
     public static final int RECEIVED = 64 * 1024;

@@ -19,6 +19,7 @@ import io.culver.model.MailException;
 import io.culver.model.Octets;
 import io.culver.model.Span;
 import io.culver.runtime.Parallel;
+import io.culver.runtime.memory.HeapShare;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -40,7 +41,7 @@ public final class ReadContents {
     private final Store store;
     private final ExecutorService threads;
     private final DamagedContents damages;
-    private final Semaphore roomAhead = new Semaphore(MailboxLimits.NODE_READ_AHEAD_OCTETS);
+    private final Semaphore roomAhead = new Semaphore(HeapShare.READ_AHEAD.entries(1));
 
     /**
      * Reads from this store.

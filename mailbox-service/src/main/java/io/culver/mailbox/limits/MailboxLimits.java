@@ -2,7 +2,6 @@ package io.culver.mailbox.limits;
 
 import io.culver.model.DataSize;
 import io.culver.proto.chunk.ChunkCodec;
-import io.culver.runtime.memory.HeapShare;
 import java.time.Duration;
 
 /**
@@ -71,9 +70,6 @@ public final class MailboxLimits {
 
     /** What a download reads ahead: enough for 200 MB a second with 2 ms on each link. */
     public static final int READ_AHEAD_OCTETS = 4 * 1024 * 1024;
-
-    /** The same for all downloads of a node together. */
-    public static final int NODE_READ_AHEAD_OCTETS = HeapShare.OF_THIS_PROCESS.entries(3, 1);
 
     /** The largest range that is read ahead whole. */
     public static final int SEGMENT_OCTETS = READ_AHEAD_OCTETS / 2;

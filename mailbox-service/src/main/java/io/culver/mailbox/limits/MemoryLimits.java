@@ -31,11 +31,8 @@ public final class MemoryLimits {
     /** Damaged accounts that a node remembers. It finds further ones again when they are used. */
     public static final int DAMAGED_ACCOUNTS = 10_000;
 
-    /**
-     * Octets of the heap for accounts that allow one evicted account to keep its unused email ids.
-     * These take about 250 octets, so together a sixteenth more.
-     */
-    public static final int HEAP_PER_SPARE_IDS = 4096;
+    /** The heap of the unused email ids of one evicted account. */
+    public static final int SPARE_IDS_OCTETS = 256;
 
     /** Evicted accounts that keep their unused email ids, however small the heap is. */
     public static final int LEAST_SPARE_IDS = 10_000;

@@ -118,9 +118,6 @@ public final class ObjectLimits {
     /** Unwanted octets between two ranges that cost less time than another request. */
     public static final int GAP_OCTETS = 256 * 1024;
 
-    /** Part of the heap for ranges that were read, and again for those being read: 1/32. */
-    public static final int HEAP_SHARE = 32;
-
     /** Requests for mail that a node has under way. */
     public static final int READS_AT_ONCE = 256;
 

@@ -9,7 +9,7 @@ import io.culver.model.Doubling;
 import io.culver.model.QuotaLimits;
 import io.culver.model.time.Clocks;
 import io.culver.model.time.SteadyClock;
-import io.culver.runtime.memory.HeapShare;
+import io.culver.runtime.memory.Heap;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.UUID;
@@ -76,7 +76,7 @@ public record OwnerEnvironment(
                 standardRetention,
                 bounds,
                 _ -> standardQuota,
-                new LargestAccount(HeapShare.OF_THIS_PROCESS.heap(), metrics),
+                new LargestAccount(Heap.ofThisProcess().size(), metrics),
                 LogReceiver.NONE,
                 Gaps.NONE);
     }

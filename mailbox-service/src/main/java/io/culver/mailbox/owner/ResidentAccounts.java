@@ -7,6 +7,7 @@ import io.culver.model.AccountId;
 import io.culver.model.DataSize;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
+import io.culver.runtime.memory.HeapShare;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -81,7 +82,7 @@ final class ResidentAccounts {
         this.share = share.octets();
         this.threads = threads;
         this.metrics = metrics;
-        spareIds = new SpareEmailIds(share);
+        spareIds = new SpareEmailIds(HeapShare.SPARE_EMAIL_IDS.size());
     }
 
     SpareEmailIds spareIds() {

@@ -24,12 +24,12 @@ final class SpareEmailIds {
 
     private record Kept(EntryHash lastEntry, EmailIds.Spare ids) {}
 
-    /** Keeps as many as suit this heap for accounts. */
+    /** Keeps as many as fit into this much heap. */
     SpareEmailIds(DataSize heap) {
         capacity =
                 Math.max(
                         MemoryLimits.LEAST_SPARE_IDS,
-                        heap.octets() / MemoryLimits.HEAP_PER_SPARE_IDS);
+                        heap.octets() / MemoryLimits.SPARE_IDS_OCTETS);
     }
 
     synchronized void put(AccountId account, EntryHash lastEntry, EmailIds.Spare ids) {

@@ -21,6 +21,7 @@ import io.culver.model.Uid;
 import io.culver.model.email.EmailQuery;
 import io.culver.model.email.EmailRow;
 import io.culver.model.email.EmailState;
+import io.culver.runtime.memory.HeapShare;
 import io.culver.runtime.schedule.Effort;
 import java.util.Arrays;
 import java.util.Collections;
@@ -58,7 +59,7 @@ public final class QueryEmails implements EmailViews.Turns {
         turns = order.turns();
         results =
                 Caffeine.newBuilder()
-                        .maximumWeight(keys.heap().octets() / 8)
+                        .maximumWeight(HeapShare.QUERY_RESULTS.size().octets())
                         .weigher((Key key, Result it) ->
                                 1024
                                         + 2 * key.query.toString().length()

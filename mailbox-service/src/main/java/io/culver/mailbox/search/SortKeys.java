@@ -31,7 +31,7 @@ import io.culver.model.PartialMeta;
 import io.culver.model.Progress;
 import io.culver.model.Span;
 import io.culver.model.UidValidity;
-import io.culver.runtime.memory.HeapShare;
+import io.culver.runtime.memory.Heap;
 import io.culver.runtime.schedule.Effort;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
@@ -194,7 +194,7 @@ public final class SortKeys {
     MailException tooMany(long octets) {
         double needed =
                 1.1
-                        * (double) HeapShare.OF_THIS_PROCESS.heap().octets()
+                        * (double) Heap.ofThisProcess().size().octets()
                         * (double) octets
                         / (double) Math.max(1, heap.octets());
         return MailboxLimit.SORT_KEYS.refusal(

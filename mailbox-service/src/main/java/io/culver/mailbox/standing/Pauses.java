@@ -35,7 +35,7 @@ public final class Pauses {
     /** The same for an entry that keeps guests out. */
     private static final Duration KEPT_IF_DISABLED = Duration.ofMinutes(1);
 
-    private static final int ACCOUNTS = HeapShare.OF_THIS_PROCESS.entries(1, 1024);
+    private static final int ACCOUNT_OCTETS = 1024;
 
     /**
      * @param period see {@link Confirmations#period}
@@ -50,7 +50,10 @@ public final class Pauses {
     private final AccountOwners owners;
     private final Clock clock;
     private final Cache<AccountId, Known> known =
-            Caffeine.newBuilder().maximumSize(ACCOUNTS).executor(Runnable::run).build();
+            Caffeine.newBuilder()
+                    .maximumSize(HeapShare.PAUSED_ACCOUNTS.entries(ACCOUNT_OCTETS))
+                    .executor(Runnable::run)
+                    .build();
 
     public Pauses(
             Standings standings,

@@ -25,6 +25,7 @@ import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Octets;
 import io.culver.model.Span;
+import io.culver.runtime.memory.HeapShare;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
@@ -270,7 +271,7 @@ class ReadContentsTest {
         eventually(() -> reads.get() >= most);
         threads.close();
         assertEquals(most, reads.get());
-        assertEquals(MailboxLimits.NODE_READ_AHEAD_OCTETS, contents.roomAhead());
+        assertEquals(HeapShare.READ_AHEAD.entries(1), contents.roomAhead());
     }
 
     @Test
@@ -290,7 +291,7 @@ class ReadContentsTest {
 
         assertEquals(MailError.NO_SUCH_MESSAGE, failure.error());
         assertEquals(IntStream.range(0, 33).boxed().toList(), sent);
-        assertEquals(MailboxLimits.NODE_READ_AHEAD_OCTETS, contents.roomAhead());
+        assertEquals(HeapShare.READ_AHEAD.entries(1), contents.roomAhead());
     }
 
     @Test

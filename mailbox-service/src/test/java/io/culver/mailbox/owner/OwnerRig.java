@@ -36,7 +36,7 @@ import io.culver.model.Octets;
 import io.culver.model.OpId;
 import io.culver.model.QuotaLimits;
 import io.culver.model.ThreadId;
-import io.culver.runtime.memory.HeapShare;
+import io.culver.runtime.memory.Heap;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.opentelemetry.api.trace.TracerProvider;
 import java.lang.reflect.InvocationHandler;
@@ -65,7 +65,7 @@ public final class OwnerRig {
     private final Random random;
     private LogBounds bounds = LogBounds.STANDARD;
     private Clock clock = Clock.systemUTC();
-    private DataSize processHeap = HeapShare.OF_THIS_PROCESS.heap();
+    private DataSize processHeap = Heap.ofThisProcess().size();
     private Duration retention = Duration.ofDays(14);
     private DeletionGuard guard = DeletionGuard.of(store);
     private AccountLog log = store.accountLog();

@@ -17,7 +17,7 @@ import io.culver.model.MailboxName;
 import io.culver.model.ModSeq;
 import io.culver.model.Uid;
 import io.culver.model.UidSet;
-import io.culver.runtime.memory.HeapShare;
+import io.culver.runtime.memory.Heap;
 import io.culver.testkit.Eventually;
 import io.opentelemetry.api.trace.TracerProvider;
 import java.lang.ref.WeakReference;
@@ -66,10 +66,7 @@ class SmallHeapTest {
         assertEquals(0, count("culver_owner_damages_total"));
         assertEquals(
                 8_192,
-                rig.inProcessWith(HeapShare.OF_THIS_PROCESS.heap())
-                        .owner()
-                        .current()
-                        .messageCount());
+                rig.inProcessWith(Heap.ofThisProcess().size()).owner().current().messageCount());
     }
 
     @Test

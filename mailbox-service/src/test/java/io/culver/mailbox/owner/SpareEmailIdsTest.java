@@ -157,7 +157,7 @@ class SpareEmailIdsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"1,10000", "64,16384"})
+    @CsvSource({"1,10000", "4,16384"})
     void theOldestGoWhenTheTableIsFull(int mebibytes, int capacity) {
         var spares = new SpareEmailIds(DataSize.ofMebibytes(mebibytes));
         var ids = new EmailIds.Spare(1, 2, clock.instant(), 1);

@@ -20,7 +20,8 @@ import java.util.function.LongSupplier;
 public final class TransferMemory {
     /** By default, Java allows as much memory outside the heap as in it. */
     public static final TransferMemory OF_THIS_PROCESS =
-            new TransferMemory(HeapShare.OF_THIS_PROCESS.heap(), System::nanoTime);
+            new TransferMemory(
+                    new DataSize(2 * HeapShare.TRANSFERS.size().octets()), System::nanoTime);
 
     /** A transfer can lose its lease from this age on, if it is slower than {@link #SLOW_RATE}. */
     static final Duration JUDGED_AFTER = Duration.ofSeconds(5);

@@ -2,6 +2,7 @@ package io.culver.search.extract;
 
 import com.sun.management.OperatingSystemMXBean;
 import io.culver.model.DataSize;
+import io.culver.runtime.memory.Heap;
 import io.culver.search.extract.worker.WorkerMain;
 import io.culver.search.limits.SearchLimits;
 import java.lang.management.ManagementFactory;
@@ -56,7 +57,7 @@ public record WorkerSettings(
                         .getTotalMemorySize();
         return new WorkerSettings(
                 directory,
-                count(processors, memory - Runtime.getRuntime().maxMemory()),
+                count(processors, memory - Heap.ofThisProcess().size().octets()),
                 SearchLimits.WORKER_HEAP,
                 SearchLimits.WORKER_IDLE,
                 WorkerMain.class.getName());

@@ -2,6 +2,7 @@ package io.culver.search.index;
 
 import io.culver.file.Volume;
 import io.culver.model.DataSize;
+import io.culver.runtime.memory.HeapShare;
 import java.nio.file.Path;
 import java.time.Duration;
 
@@ -15,8 +16,7 @@ import java.time.Duration;
  * @param commitEvery the number of changes after which an index is committed, if the regular commit
  *     does not come first
  * @param ramBuffer the heap that added messages of one index may take before they are flushed
- * @param heap the heap of open indexes above which unused ones are closed; each kind of task with
- *     much text may take as much again
+ * @param heap the heap of open indexes above which unused ones are closed
  * @param evicts whether indexes are deleted when the disk is nearly full
  */
 public record IndexSettings(
@@ -33,11 +33,6 @@ public record IndexSettings(
      */
     public static final int OPEN_MAX = 128;
 
-    /**
-     * Open indexes, recent mail that is read, long runs and searches of copies get a share each.
-     */
-    private static final int HEAP_DIVISOR = 6;
-
     /** The defaults. */
     public static IndexSettings of(Path root) {
         return new IndexSettings(
@@ -46,7 +41,7 @@ public record IndexSettings(
                 Duration.ofMinutes(5),
                 20_000,
                 DataSize.ofMebibytes(32),
-                new DataSize(Runtime.getRuntime().maxMemory() / HEAP_DIVISOR),
+                HeapShare.OPEN_INDEXES.size(),
                 false);
     }
 
@@ -58,9 +53,12 @@ public record IndexSettings(
         return new IndexSettings(root, openMax, idleAfter, commitEvery, ramBuffer, heap, true);
     }
 
-    /** How many tasks that need this much heap may run at once: from one to {@code most}. */
+    /** How many tasks of a kind, which need this much heap, may run at once: 1 to {@code most}. */
     public int fitting(DataSize each, int most) {
-        return Math.clamp(heap.octets() / each.octets(), 1, most);
+        return Math.clamp(
+                Math.min(heap.octets(), HeapShare.SEARCH_TASKS.size().octets()) / each.octets(),
+                1,
+                most);
     }
 
     /**

@@ -4,7 +4,7 @@ import io.culver.model.DataSize;
 import io.culver.model.LimitException;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
-import io.culver.runtime.memory.HeapShare;
+import io.culver.runtime.memory.Heap;
 import java.time.Duration;
 
 /**
@@ -243,7 +243,7 @@ public final class SearchLimits {
 
     /** The heap of a worker process. Beside a server with a small heap, both fit into 512 MiB. */
     public static final DataSize WORKER_HEAP =
-            DataSize.ofMebibytes(HeapShare.OF_THIS_PROCESS.heap().octets() < 200L << 20 ? 96 : 256);
+            DataSize.ofMebibytes(Heap.ofThisProcess().size().octets() < 200L << 20 ? 96 : 256);
 
     /** The files of a worker: twice what may be unpacked, as libraries make copies. */
     public static final DataSize WORKER_DISK = new DataSize(2 * EMBEDDED_OCTETS.octets());

@@ -7,9 +7,11 @@ import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Secret;
+import io.culver.runtime.memory.Heap;
 import io.culver.standalone.administration.AdministrationClient;
 import io.culver.standalone.config.ConfigFile;
 import io.culver.standalone.config.ConfigurationException;
+import io.culver.standalone.config.Role;
 import io.culver.standalone.config.Settings;
 import io.culver.standalone.server.CulverServer;
 import io.culver.standalone.server.Pop3Ports;
@@ -20,6 +22,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Deque;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.CountDownLatch;
 import org.apache.commons.io.file.PathUtils;
@@ -65,7 +68,11 @@ final class Foreground {
 
     /** Starts a server with these configuration keys. */
     CulverServer start(Map<String, Object> values) throws IOException {
-        CulverServer server = CulverServer.start(Settings.of(values));
+        Settings settings = Settings.of(values);
+        var role = Heap.Role.valueOf(Role.parse(settings.server().role()).name());
+        int accountPercent = settings.mailbox().accountHeapPercent();
+        new Heap(Heap.ofThisProcess().size(), Optional.of(role), accountPercent).adopt();
+        CulverServer server = CulverServer.start(settings);
         endings.addFirst(server::close);
         return server;
     }

@@ -2,6 +2,7 @@ package io.culver.standalone.server;
 
 import io.culver.model.LoginName;
 import io.culver.proto.log.AuditLine;
+import io.culver.runtime.memory.Heap;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import java.io.IOException;
@@ -73,7 +74,7 @@ final class BackgroundWarmUp implements AutoCloseable {
 
     /** Whether the JVM has room for it, and an optimizing compiler. */
     static boolean isUseful() {
-        return Runtime.getRuntime().maxMemory() >= HEAP_MIN
+        return Heap.ofThisProcess().size().octets() >= HEAP_MIN
                 && !System.getProperty("java.vm.info", "").contains("emulated-client");
     }
 

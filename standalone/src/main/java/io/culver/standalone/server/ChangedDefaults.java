@@ -2,6 +2,7 @@ package io.culver.standalone.server;
 
 import io.culver.file.FileHandles;
 import io.culver.imap.limits.FrontendLimits;
+import io.culver.runtime.memory.HeapShare;
 import io.culver.standalone.config.EncryptionSettings;
 import io.culver.standalone.config.Role;
 import io.culver.standalone.config.SearchSettings;
@@ -49,7 +50,10 @@ public final class ChangedDefaults {
                         "administrators lose their rights with their account, and a reset of a password revokes app passwords; check 'administrator list', and let panels send keepCredentials for routine changes");
             }
             int clients = handles.clients().size();
-            if ((isAll || role == Role.FRONTEND_IMAP) && clients < FrontendLimits.CONNECTIONS) {
+            if ((isAll || role == Role.FRONTEND_IMAP)
+                    && clients
+                            < HeapShare.IMAP_CONNECTIONS.entries(
+                                    FrontendLimits.CONNECTION_OCTETS)) {
                 notes.add(
                         "the limit of open files admits %s connections of mail clients; for more, raise the service's hard limit"
                                 .formatted(clients));

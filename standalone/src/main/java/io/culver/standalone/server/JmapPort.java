@@ -53,7 +53,7 @@ final class JmapPort {
                         Math.min(
                                 // Connections without a login must not lock out mail programs.
                                 Math.min(jmap.checkedConnections(), clients.size() / 4 * 3),
-                                HeapShare.OF_THIS_PROCESS.entries(50, CONNECTION_OCTETS)),
+                                HeapShare.JMAP_CONNECTIONS.entries(CONNECTION_OCTETS)),
                         jmap.checkedConnectionsPerAddress());
         HttpLogins logins = imap.httpLogins();
         List<String> scopes = Identities.words(settings.oidc().scope());

@@ -19,8 +19,7 @@ public record EmbeddedConfig(
     /** A store that is scrubbed each week. */
     public static EmbeddedConfig in(Path directory) {
         // A small heap stands for a small machine.
-        long buffers =
-                Math.clamp(HeapShare.OF_THIS_PROCESS.heap().octets() / 8, 16L << 20, 64L << 20);
+        long buffers = Math.clamp(HeapShare.WRITE_BUFFERS.size().octets(), 16L << 20, 64L << 20);
         return new EmbeddedConfig(
                 directory, DataSize.ofMebibytes(64), new DataSize(buffers), Duration.ofDays(7));
     }

@@ -3,7 +3,6 @@ package io.culver.imap.base.fetch;
 import static io.culver.imap.protocol.Signature.Trait.HOLDS_EXPUNGES;
 import static io.culver.imap.protocol.Signature.Trait.MESSAGE_SET;
 
-import io.culver.imap.limits.FrontendLimits;
 import io.culver.imap.protocol.Code;
 import io.culver.imap.protocol.Command;
 import io.culver.imap.protocol.Distinct;
@@ -31,6 +30,7 @@ import io.culver.model.ModSeq;
 import io.culver.model.Right;
 import io.culver.model.StoreResult;
 import io.culver.model.UidSet;
+import io.culver.runtime.memory.HeapShare;
 import io.culver.runtime.schedule.Effort;
 import java.util.ArrayList;
 import java.util.List;
@@ -60,7 +60,7 @@ public final class Fetch implements Command.Selected<Fetch.Request>, Unsolicited
             (message, out) -> FlagsChanged.writeModSeq(message.modSeq(), out);
 
     private final Grammar grammar;
-    private final FetchCache cache = new FetchCache(FrontendLimits.FETCH_CACHE);
+    private final FetchCache cache = new FetchCache(HeapShare.FETCH_CACHE.size());
 
     /**
      * @param grammar defines the items and modifiers

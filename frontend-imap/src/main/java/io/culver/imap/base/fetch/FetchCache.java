@@ -10,6 +10,7 @@ import io.culver.model.AccountId;
 import io.culver.model.DataSize;
 import io.culver.model.EmailId;
 import io.culver.model.Span;
+import io.culver.runtime.memory.HeapShare;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,7 +26,7 @@ final class FetchCache {
 
     private final Cache<PartKey, DecodedPart> parts =
             Caffeine.newBuilder()
-                    .maximumWeight(FrontendLimits.DECODED_PARTS.octets())
+                    .maximumWeight(HeapShare.DECODED_PARTS.size().octets())
                     .weigher((PartKey _, DecodedPart part) -> part.weight())
                     .executor(Runnable::run)
                     .build();

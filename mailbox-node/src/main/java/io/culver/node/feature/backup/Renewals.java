@@ -128,7 +128,7 @@ public final class Renewals {
                         FOR_EVER,
                         LogBounds.STANDARD,
                         QuotaLimits.NONE);
-        return new AccountOwners(environment, HeapShare.OF_THIS_PROCESS.heap());
+        return new AccountOwners(environment, HeapShare.ACCOUNTS.size());
     }
 
     /** The store, in which each account is renewed before its log is first used. */

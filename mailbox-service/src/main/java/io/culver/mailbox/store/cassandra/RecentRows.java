@@ -3,6 +3,7 @@ package io.culver.mailbox.store.cassandra;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.Weigher;
 import io.culver.model.Octets;
+import io.culver.runtime.memory.HeapShare;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentMap;
@@ -26,9 +27,6 @@ final class RecentRows<K> {
     /** Heap overhead of a row. */
     private static final int OVERHEAD = 200;
 
-    /** Part of the heap for the rows of one table: 1/32. */
-    private static final int HEAP_SHARE = 32;
-
     private final ConcurrentMap<K, Octets> rows;
     private final boolean isOn;
 
@@ -41,7 +39,7 @@ final class RecentRows<K> {
         rows =
                 Caffeine.newBuilder()
                         .expireAfterWrite(KEPT)
-                        .maximumWeight(Runtime.getRuntime().maxMemory() / HEAP_SHARE)
+                        .maximumWeight(HeapShare.RECENT_ROWS.size().octets())
                         .weigher(weigher)
                         .<K, Octets>build()
                         .asMap();

@@ -6,6 +6,7 @@ import io.culver.mailbox.store.Store;
 import io.culver.model.AccountId;
 import io.culver.model.DataSize;
 import io.culver.node.feature.bucket.access.ObjectEnvironment;
+import io.culver.runtime.memory.HeapShare;
 import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
 
@@ -23,8 +24,7 @@ public final class ObjectReaders {
     /** The same, where {@code onNew} gets the size of each content that is stored. */
     public ObjectReaders(ObjectEnvironment environment, BiConsumer<AccountId, DataSize> onNew) {
         Executor threads = environment.threads();
-        long octets =
-                Math.max(LEAST_OCTETS, Runtime.getRuntime().maxMemory() / ObjectLimits.HEAP_SHARE);
+        long octets = Math.max(LEAST_OCTETS, HeapShare.BUCKET_READS.size().octets());
         reads = new BucketReads(environment.buckets(), environment.watch(), octets, threads);
         labels = new KnownLabels(environment, octets / 2);
         ranges = new Ranges(reads, threads, environment.clock(), octets);
