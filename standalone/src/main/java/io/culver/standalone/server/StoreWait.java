@@ -2,6 +2,7 @@ package io.culver.standalone.server;
 
 import io.culver.model.MailError;
 import io.culver.model.MailException;
+import io.culver.runtime.TokenBucket;
 import io.culver.storage.UnreachableStoreException;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
@@ -28,16 +29,15 @@ final class StoreWait {
      * Fails at once for reasons that do not pass by themselves, and if the thread is interrupted.
      */
     static <T> T open(Supplier<T> open) {
-        long nextWarning = System.nanoTime();
+        var warnings = TokenBucket.oncePer(BETWEEN_WARNINGS, System::nanoTime);
         while (true) {
             try {
                 return open.get();
             } catch (UnreachableStoreException failure) {
-                if (System.nanoTime() - nextWarning >= 0) {
+                if (warnings.tryTake(1)) {
                     log.atWarn()
                             .addKeyValue("reason", failure.getMessage())
                             .log("The start waits for the store");
-                    nextWarning = System.nanoTime() + BETWEEN_WARNINGS.toNanos();
                 }
                 LockSupport.parkNanos(BETWEEN_TRIES.toNanos());
                 if (Thread.interrupted()) { // cleared, so that what has started can be closed

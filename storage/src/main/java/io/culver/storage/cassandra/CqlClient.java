@@ -17,6 +17,7 @@ import com.datastax.oss.driver.api.core.servererrors.QueryValidationException;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.model.MailException;
 import io.culver.model.Neighbour;
+import io.culver.runtime.TokenBucket;
 import io.culver.runtime.WritePermit;
 import io.culver.storage.Compaction;
 import io.culver.storage.StorageLimit;
@@ -34,7 +35,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -63,8 +63,7 @@ public final class CqlClient implements AutoCloseable {
 
     private static final Logger log = LoggerFactory.getLogger(CqlClient.class);
 
-    private final AtomicLong warned =
-            new AtomicLong(System.nanoTime() - BETWEEN_WARNINGS.toNanos());
+    private final TokenBucket warnings = TokenBucket.oncePer(BETWEEN_WARNINGS, System::nanoTime);
     private final CqlSession session;
     private final UnresponsiveNodesLast nodes;
     private final Duration deadline;
@@ -404,9 +403,7 @@ public final class CqlClient implements AutoCloseable {
         if (cause instanceof WrongAnswerException) {
             return; // logged where it was found
         }
-        long now = System.nanoTime();
-        long last = warned.get();
-        if (now - last >= BETWEEN_WARNINGS.toNanos() && warned.compareAndSet(last, now)) {
+        if (warnings.tryTake(1)) {
             log.atWarn().setCause(cause).log("Cassandra does not answer");
         } else {
             log.atDebug().setCause(cause).log("Cassandra does not answer");

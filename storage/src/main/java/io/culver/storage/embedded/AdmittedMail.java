@@ -2,6 +2,7 @@ package io.culver.storage.embedded;
 
 import io.culver.model.Cause;
 import io.culver.model.MailException;
+import io.culver.runtime.TokenBucket;
 import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -18,8 +19,8 @@ public final class AdmittedMail {
     private final DiskRoom room;
     private final DiskCleaner cleaner;
     private final RocksGuard guard;
+    private final TokenBucket errors = TokenBucket.oncePer(BETWEEN_ERRORS, System::nanoTime);
     private volatile long refusedOctets;
-    private volatile long logged = System.nanoTime() - BETWEEN_ERRORS.toNanos();
 
     AdmittedMail(DiskRoom room, DiskCleaner cleaner, RocksGuard guard) {
         this.room = room;
@@ -62,9 +63,7 @@ public final class AdmittedMail {
 
     private MailException refusal() {
         cleaner.checkSoon();
-        long now = System.nanoTime();
-        if (now - logged >= BETWEEN_ERRORS.toNanos()) {
-            logged = now;
+        if (errors.tryTake(1)) {
             log.atError()
                     .addKeyValue("free", room.free())
                     .log(

@@ -1,5 +1,6 @@
 package io.culver.storage.embedded;
 
+import io.culver.runtime.TokenBucket;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -7,7 +8,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -33,7 +33,7 @@ final class DamagedFiles {
     /** At most one entry for each file of the database. */
     private final Set<String> named = ConcurrentHashMap.newKeySet();
 
-    private final AtomicLong nextSearch = new AtomicLong(System.nanoTime());
+    private final TokenBucket searches = TokenBucket.oncePer(SEARCH_PAUSE, System::nanoTime);
 
     /**
      * Knows no damage yet.
@@ -48,11 +48,9 @@ final class DamagedFiles {
     /** Takes RocksDB's text for damage. It names tables, but no blob files: those are searched. */
     void found(String damage) {
         Matcher file = FILE.matcher(damage);
-        long due = nextSearch.get();
-        long now = System.nanoTime();
         if (file.find()) {
             report(file.group(), damage);
-        } else if (now - due >= 0 && nextSearch.compareAndSet(due, now + SEARCH_PAUSE.toNanos())) {
+        } else if (searches.tryTake(1)) {
             Thread.ofPlatform().daemon().name("store-check").start(() -> search(damage));
         }
     }

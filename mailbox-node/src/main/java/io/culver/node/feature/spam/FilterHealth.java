@@ -2,13 +2,13 @@ package io.culver.node.feature.spam;
 
 import io.culver.model.Doubling;
 import io.culver.model.time.Clocks;
+import io.culver.runtime.TokenBucket;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
-import java.time.Instant;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -16,15 +16,14 @@ import org.slf4j.LoggerFactory;
 final class FilterHealth {
     private static final Logger log = LoggerFactory.getLogger(FilterHealth.class);
 
-    private final Clock clock;
+    private final TokenBucket warnings;
     private final Counter failures;
     private long accepted;
     private long failuresInARow;
-    private Instant warned = Instant.MIN;
     private boolean isReportedAway;
 
     FilterHealth(Clock clock, MeterRegistry meters) {
-        this.clock = Clocks.monotonic(clock);
+        warnings = TokenBucket.oncePer(SpamLimits.BETWEEN_WARNINGS, Clocks.nanos(clock));
         failures = meters.counter("culver_spam_failures_total");
         Gauge.builder("culver_spam_filter_away", this, it -> it.isAway() ? 1 : 0).register(meters);
     }
@@ -45,9 +44,7 @@ final class FilterHealth {
     synchronized void failed(String id, IOException failure) {
         failures.increment();
         failuresInARow++;
-        Instant now = clock.instant();
-        if (!warned.isAfter(now.minus(SpamLimits.BETWEEN_WARNINGS))) {
-            warned = now;
+        if (warnings.tryTake(1)) {
             isReportedAway = true;
             log.atWarn()
                     .addKeyValue("id", id)

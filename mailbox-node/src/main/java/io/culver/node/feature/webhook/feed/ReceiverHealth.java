@@ -4,6 +4,7 @@ import io.culver.model.MailException;
 import io.culver.model.time.Clocks;
 import io.culver.node.feature.webhook.domain.EventReceiver;
 import io.culver.proto.log.LogText;
+import io.culver.runtime.TokenBucket;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -23,9 +24,9 @@ final class ReceiverHealth {
     private final StoredReceivers stored;
     private final Clock clock;
     private final RandomGenerator random;
+    private final TokenBucket reports;
     private Optional<Instant> failingSince = Optional.empty();
     private Instant nextCall = Instant.MIN;
-    private Instant reported = Instant.MIN;
 
     ReceiverHealth(
             EventReceiver receiver, StoredReceivers stored, Clock clock, RandomGenerator random) {
@@ -33,6 +34,7 @@ final class ReceiverHealth {
         this.stored = stored;
         this.clock = clock;
         this.random = random;
+        this.reports = TokenBucket.oncePer(EventLimits.BETWEEN_ERRORS, Clocks.nanos(clock));
     }
 
     synchronized boolean isFailing() {
@@ -81,8 +83,7 @@ final class ReceiverHealth {
 
     /** Logs and stores an error, unless there was one a moment ago. */
     void report(String reason) {
-        Instant now = Clocks.monotonic(clock).instant();
-        if (!isDue(now)) {
+        if (!reports.tryTake(1)) {
             return;
         }
         String shown = LogText.of(reason, EventLimits.ERROR_LENGTH);
@@ -95,11 +96,5 @@ final class ReceiverHealth {
         } catch (MailException failure) {
             log.atDebug().setCause(failure).log("Error of a receiver not stored");
         }
-    }
-
-    private synchronized boolean isDue(Instant now) {
-        boolean isDue = !reported.isAfter(now.minus(EventLimits.BETWEEN_ERRORS));
-        reported = isDue ? now : reported;
-        return isDue;
     }
 }
