@@ -3,18 +3,17 @@ package io.culver.accounts.password;
 import io.culver.accounts.limits.AccountLimit;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
+import io.culver.runtime.Parallel;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.Callable;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.PriorityBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
@@ -93,8 +92,11 @@ final class HashingPool implements AutoCloseable {
         try {
             threads.execute(task);
             refuseTheLast();
-            awaitOrRefuse(task);
-            return result(task);
+            // A task that has started does not take long.
+            if (!Parallel.endsWithin(task, patience) && threads.remove(task)) {
+                task.refuse(busy());
+            }
+            return Parallel.await(task);
         } catch (RejectedExecutionException e) {
             throw stopping();
         }
@@ -113,20 +115,6 @@ final class HashingPool implements AutoCloseable {
         }
     }
 
-    /** Waits for a task, and throws its refusal if it has one. */
-    static <T> T result(FutureTask<T> task) {
-        try {
-            return task.get();
-        } catch (InterruptedException e) {
-            throw MailException.interrupted();
-        } catch (ExecutionException e) {
-            if (e.getCause() instanceof MailException refusal) {
-                throw refusal;
-            }
-            throw new IllegalStateException("hashing failed", e.getCause());
-        }
-    }
-
     /** Refuses waiting tasks beyond the limit, which may include the one that was just added. */
     private void refuseTheLast() {
         // Others refuse at the same time: the one that is last must be one too many.
@@ -138,21 +126,6 @@ final class HashingPool implements AutoCloseable {
                     .filter(threads::remove)
                     .ifPresent(task -> task.refuse(busy()));
             tasks = List.copyOf(threads.getQueue());
-        }
-    }
-
-    /** Refuses a task that does not start in time. One that has started does not take long. */
-    private void awaitOrRefuse(Task<?> task) {
-        try {
-            var _ = task.get(patience.toMillis(), TimeUnit.MILLISECONDS);
-        } catch (TimeoutException _) {
-            if (threads.remove(task)) {
-                task.refuse(busy());
-            }
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-        } catch (ExecutionException _) {
-            // The caller takes the result.
         }
     }
 

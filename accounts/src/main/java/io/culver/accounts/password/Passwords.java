@@ -10,6 +10,7 @@ import io.culver.model.MailException;
 import io.culver.model.NewAccount.Credential;
 import io.culver.model.Octets;
 import io.culver.model.Secret;
+import io.culver.runtime.Parallel;
 import io.culver.runtime.memory.HeapShare;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -165,7 +166,7 @@ public final class Passwords implements AutoCloseable {
             own.run();
             underWay.remove(credential);
         }
-        return HashingPool.result(shared);
+        return Parallel.await(shared);
     }
 
     /**

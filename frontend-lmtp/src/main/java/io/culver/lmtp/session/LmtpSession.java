@@ -12,11 +12,11 @@ import io.culver.lmtp.store.Arrival;
 import io.culver.lmtp.store.EditedContent;
 import io.culver.lmtp.store.Recipient;
 import io.culver.proto.log.LogFacts;
+import io.culver.runtime.Parallel;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -373,7 +373,7 @@ public final class LmtpSession {
             ended.recipients().forEach(_ -> refuse(refused.reply()));
         } finally {
             // Deliveries read the message even if the client has gone.
-            replies.values().forEach(LmtpSession::await);
+            replies.values().forEach(Parallel::await);
         }
         endTransaction();
     }
@@ -382,15 +382,7 @@ public final class LmtpSession {
         if (!delivery.isDone()) {
             connection.flush(); // the client sees progress
         }
-        reply(await(delivery));
-    }
-
-    private static Reply await(Future<Reply> delivery) {
-        try {
-            return delivery.get();
-        } catch (InterruptedException | ExecutionException e) {
-            throw new IllegalStateException(e);
-        }
+        reply(Parallel.await(delivery));
     }
 
     private void endTransaction() {

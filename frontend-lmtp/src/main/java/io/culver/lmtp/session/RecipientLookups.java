@@ -12,16 +12,14 @@ import io.culver.model.Cause;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
-import io.culver.proto.log.LogFacts;
+import io.culver.runtime.Parallel;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
-import java.util.concurrent.FutureTask;
 import java.util.function.Supplier;
 
 /** Finds the recipients of one message. Those that arrive together are looked up together. */
@@ -56,7 +54,8 @@ final class RecipientLookups {
             if (early == null) {
                 beginNext(arrived.get(), name.get(), node);
             }
-            Optional<Recipient> found = early == null ? store.find(name.get()) : await(early);
+            Optional<Recipient> found =
+                    early == null ? store.find(name.get()) : Parallel.await(early);
             answeringNodes.add(node);
             return found;
         } catch (MailException e) {
@@ -84,26 +83,9 @@ final class RecipientLookups {
             if (!next.equals(current)
                     && !failedNodes.contains(node)
                     && (answeringNodes.contains(node) || asked.add(node))) {
-                begun.computeIfAbsent(next, this::begin);
+                begun.computeIfAbsent(
+                        next, _ -> Parallel.begin(Parallel.NEW_THREADS, () -> store.find(next)));
             }
-        }
-    }
-
-    private Future<Optional<Recipient>> begin(LoginName name) {
-        var lookup = new FutureTask<>(() -> store.find(name));
-        LogFacts.threads().newThread(lookup).start();
-        return lookup;
-    }
-
-    private static Optional<Recipient> await(Future<Optional<Recipient>> lookup) {
-        try {
-            return lookup.get();
-        } catch (InterruptedException _) {
-            throw MailException.interrupted();
-        } catch (ExecutionException e) {
-            throw e.getCause() instanceof RuntimeException cause
-                    ? cause
-                    : new IllegalStateException(e);
         }
     }
 

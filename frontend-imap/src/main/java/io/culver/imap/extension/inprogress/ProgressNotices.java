@@ -5,8 +5,8 @@ import io.culver.imap.protocol.Responder;
 import io.culver.imap.protocol.Status;
 import io.culver.model.Progress;
 import io.culver.proto.log.LogFacts;
+import io.culver.runtime.Parallel;
 import java.time.Duration;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -62,9 +62,7 @@ final class ProgressNotices implements LongCalls {
                     send(reached.get(), out); // fails if the client has disconnected
                 }
             }
-            return task.get();
-        } catch (ExecutionException failure) {
-            throw unchecked(failure);
+            return Parallel.await(task);
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("interrupted while waiting for the store", stopping);
@@ -77,13 +75,5 @@ final class ProgressNotices implements LongCalls {
     private static void send(InProgressCode reached, Responder out) {
         out.send(Status.ok(reached, "Still working"));
         out.flush();
-    }
-
-    private static RuntimeException unchecked(ExecutionException failure) {
-        return switch (failure.getCause()) {
-            case RuntimeException refusal -> refusal;
-            case Error error -> throw error;
-            case null, default -> new IllegalStateException("call to the store failed", failure);
-        };
     }
 }

@@ -5,11 +5,8 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -55,15 +52,9 @@ final class StoreWatch {
         return running.orElseThrow();
     }
 
-    private boolean check(Instant time) throws ExecutionException, InterruptedException {
-        boolean responds;
-        try {
-            responds =
-                    Parallel.begin(threads, probe::getAsBoolean)
-                            .get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
-        } catch (TimeoutException _) {
-            responds = false;
-        }
+    private boolean check(Instant time) {
+        Future<Boolean> answer = Parallel.begin(threads, probe::getAsBoolean);
+        boolean responds = Parallel.endsWithin(answer, PATIENCE) && Parallel.await(answer);
         awaySince = responds ? Optional.empty() : Optional.of(awaySince.orElse(time));
         return responds;
     }

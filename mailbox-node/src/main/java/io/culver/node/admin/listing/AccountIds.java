@@ -20,12 +20,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -95,14 +92,11 @@ public final class AccountIds {
     }
 
     private void awaitRecording() {
-        try {
-            var _ = recording().get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
-        } catch (ExecutionException | TimeoutException _) {
+        Future<Boolean> recorded = recording();
+        if (!Parallel.endsWithin(recorded, PATIENCE) || recorded.state() != Future.State.SUCCESS) {
             throw new MailException(
                     MailError.UNAVAILABLE,
                     "the ids of all accounts are being indexed, once: try again");
-        } catch (InterruptedException _) {
-            throw MailException.interrupted();
         }
     }
 

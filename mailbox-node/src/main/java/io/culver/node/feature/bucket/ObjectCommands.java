@@ -29,11 +29,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
@@ -195,27 +192,18 @@ public final class ObjectCommands {
                 Parallel.begin(
                         environment.threads(), Executors.callable(() -> work.accept(tally), tally));
         try {
-            while (true) {
-                try {
-                    return task.get(BETWEEN_REPORTS.toMillis(), TimeUnit.MILLISECONDS);
-                } catch (TimeoutException _) {
-                    progress.accept(tally);
-                }
+            while (!Parallel.endsWithin(task, BETWEEN_REPORTS)) {
+                progress.accept(tally);
             }
-        } catch (ExecutionException e) {
-            throw switch (e.getCause()) {
-                case MailException refusal -> refusal;
-                case BucketException cause ->
-                        new MailException(
-                                MailError.UNAVAILABLE, String.valueOf(cause.getMessage()));
-                case CancellationException _ ->
-                        new MailException(MailError.UNAVAILABLE, "The node is stopping");
-                case null, default -> new IllegalStateException("a command failed", e.getCause());
-            };
-        } catch (InterruptedException _) {
-            throw MailException.interrupted();
         } finally {
             task.cancel(true);
+        }
+        try {
+            return Parallel.await(task);
+        } catch (BucketException failure) {
+            throw new MailException(MailError.UNAVAILABLE, String.valueOf(failure.getMessage()));
+        } catch (CancellationException _) {
+            throw new MailException(MailError.UNAVAILABLE, "The node is stopping");
         }
     }
 

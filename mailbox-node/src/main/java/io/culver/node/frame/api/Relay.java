@@ -9,7 +9,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.FutureTask;
@@ -59,11 +58,7 @@ public final class Relay {
                 worker.shutdownNow();
                 var _ = worker.awaitTermination(Long.MAX_VALUE, TimeUnit.NANOSECONDS);
             }
-            return result.get();
-        } catch (ExecutionException e) {
-            throw e.getCause() instanceof RuntimeException failure
-                    ? failure
-                    : new IllegalStateException("work failed", e);
+            return Parallel.await(result);
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             throw new MailException(MailError.OUTCOME_UNKNOWN, "interrupted");

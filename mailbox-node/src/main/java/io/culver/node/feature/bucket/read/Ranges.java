@@ -3,7 +3,6 @@ package io.culver.node.feature.bucket.read;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.mailbox.limits.ObjectLimits;
 import io.culver.mailbox.work.Step;
-import io.culver.model.MailException;
 import io.culver.model.Octets;
 import io.culver.model.time.Clocks;
 import io.culver.node.feature.bucket.domain.Extent;
@@ -21,11 +20,8 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.FutureTask;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 
 /**
  * The ranges of objects that are being read or were just read, still encrypted. The oldest are
@@ -63,18 +59,10 @@ final class Ranges {
         }
 
         private Optional<Octets> result() {
-            try {
-                return read.get(ObjectLimits.READ_TIME.toNanos(), TimeUnit.NANOSECONDS);
-            } catch (ExecutionException e) {
-                throw e.getCause() instanceof MailException refusal
-                        ? refusal
-                        : new IllegalStateException("reading a range failed", e.getCause());
-            } catch (TimeoutException _) {
-                throw BucketReads.unavailable();
-            } catch (InterruptedException _) {
-                Thread.currentThread().interrupt();
+            if (!Parallel.endsWithin(read, ObjectLimits.READ_TIME)) {
                 throw BucketReads.unavailable();
             }
+            return Parallel.await(read);
         }
     }
 
