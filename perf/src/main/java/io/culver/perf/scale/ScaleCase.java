@@ -50,6 +50,7 @@ public enum ScaleCase {
             "two accounts send costly requests on all their connections",
             Kind.TIMES,
             OverloadCases::greedy),
+    DEVICES("one user with ten devices, beside a light neighbour", Kind.TIMES, DevicesCase::run),
     SLOW_CLIENTS(
             "3,000 clients download slowly; then 1,000 upload slowly",
             Kind.TIMES,

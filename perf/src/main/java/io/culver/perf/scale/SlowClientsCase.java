@@ -1,15 +1,11 @@
 package io.culver.perf.scale;
 
-import static java.nio.charset.StandardCharsets.US_ASCII;
-
 import io.culver.perf.day.Figures;
 import io.culver.perf.server.CulverCluster;
 import io.culver.testkit.imap.ImapClient;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.util.Base64;
 import java.util.List;
-import java.util.SplittableRandom;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -25,18 +21,12 @@ final class SlowClientsCase {
     private final Trial trial;
     private final CulverCluster cluster;
     private final InetSocketAddress frontEnd;
-    private final byte[] message;
+    private final byte[] message = SlowCrowd.photo();
 
     private SlowClientsCase(Trial trial, CulverCluster cluster) {
         this.trial = trial;
         this.cluster = cluster;
         frontEnd = cluster.imap().getFirst();
-        byte[] photo = new byte[9_500_000];
-        new SplittableRandom(1).nextBytes(photo);
-        message =
-                ("Content-Type: image/jpeg\r\nContent-Transfer-Encoding: base64\r\n\r\n"
-                                + Base64.getMimeEncoder().encodeToString(photo))
-                        .getBytes(US_ASCII);
     }
 
     static void run(Trial trial) throws Exception {
@@ -74,7 +64,8 @@ final class SlowClientsCase {
                                     .max()
                                     .orElseThrow());
             try (var crowd = new SlowCrowd()) {
-                trial.forEach("connecting", downloads, it -> crowd.add(login(it), frontEnd));
+                trial.forEach(
+                        "connecting", downloads, it -> crowd.add(login(it), frontEnd, "INBOX"));
                 crowd.download();
                 judge("downloads", crowd, people, fast);
             }
@@ -85,7 +76,7 @@ final class SlowClientsCase {
                 trial.forEach(
                         "connecting",
                         trial.size(1_000, 100),
-                        it -> crowd.add(login(3 * it), frontEnd));
+                        it -> crowd.add(login(3 * it), frontEnd, "INBOX"));
                 crowd.upload(message.length);
                 judge("uploads", crowd, people, fast);
             }

@@ -8,8 +8,10 @@ import java.net.InetSocketAddress;
 import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
+import java.util.Base64;
 import java.util.List;
 import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
@@ -31,15 +33,24 @@ final class SlowCrowd implements AutoCloseable {
     private final ScheduledExecutorService clock = Executors.newSingleThreadScheduledExecutor();
     private final ByteBuffer buffer = ByteBuffer.allocate(OCTETS_PER_SECOND);
 
-    /** Logs a client in, and selects INBOX. */
-    void add(String login, InetSocketAddress frontEnd) throws IOException {
+    /** A message of 13 MB, which takes such a client eleven minutes. */
+    static byte[] photo() {
+        byte[] photo = new byte[9_500_000];
+        new SplittableRandom(1).nextBytes(photo);
+        return ("Content-Type: image/jpeg\r\nContent-Transfer-Encoding: base64\r\n\r\n"
+                        + Base64.getMimeEncoder().encodeToString(photo))
+                .getBytes(US_ASCII);
+    }
+
+    /** Logs a client in, and selects a folder. */
+    void add(String login, InetSocketAddress frontEnd, String folder) throws IOException {
         SocketChannel channel = SocketChannel.open();
         clients.add(channel);
         channel.setOption(StandardSocketOptions.SO_RCVBUF, 64 << 10).connect(frontEnd);
         ImapClient client = ImapClient.over(channel.socket());
         client.read();
         client.login(login, Accounts.PASSWORD).orThrow();
-        client.command("SELECT INBOX").orThrow();
+        client.command("SELECT " + folder).orThrow();
     }
 
     /** All request the first message at once. */

@@ -29,8 +29,7 @@ final class Trial {
      * Processes that share few cores spend least with the first compiler and the serial collector,
      * and their processor time does not depend on how far the second compiler has got.
      */
-    private static final String THRIFTY =
-            "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=256m";
+    static final String THRIFTY = "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=256m";
 
     private static final int AT_A_TIME = 8;
     private static final Duration POLL = Duration.ofMillis(500);
