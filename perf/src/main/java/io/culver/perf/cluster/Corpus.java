@@ -14,8 +14,10 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -75,14 +77,23 @@ final class Corpus {
         return words;
     }
 
-    /** Writes all messages as an mbox file, as if they had been received this long ago. RFC 4155 */
+    /**
+     * Writes all messages as Culver exports them to an mbox file, received this long ago. From
+     * another file, an import would take the dates in the headers of real mail. That mail would
+     * then be old, and move to the bucket in the middle of a run.
+     */
     void write(Path mbox, Duration age) throws IOException {
+        OffsetDateTime received =
+                Instant.now().minus(age).truncatedTo(ChronoUnit.SECONDS).atOffset(ZoneOffset.UTC);
         String date =
                 DateTimeFormatter.ofPattern("EEE MMM ppd HH:mm:ss yyyy", Locale.ENGLISH)
-                        .format(Instant.now().minus(age).atOffset(ZoneOffset.UTC));
+                        .format(received);
         try (var out = Files.newBufferedWriter(mbox, ISO_8859_1)) {
             for (String message : messages) {
                 out.write("From eve@example.com " + date + "\r\n");
+                out.write(
+                        "X-Culver-Export: fields=0; octets=%s; date=%s\r\n"
+                                .formatted(message.length(), received));
                 out.write(FROM.matcher(message).replaceAll(">$0"));
                 out.write(message.endsWith("\n") ? "\r\n" : "\r\n\r\n");
             }
