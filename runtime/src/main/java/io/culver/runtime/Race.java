@@ -6,60 +6,82 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
-import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Requests for the same thing to several sources, each on a thread of its own. Closing interrupts
- * those that still run. For use by one thread.
+ * A hedged request: it asks several sources for the same thing, each on a thread of its own. The
+ * first result wins, and closing interrupts the requests that still run. For use by one thread.
  *
- * @param <T> the result of a request
+ * @param <T> the result; a source that does not have it returns an empty value
  */
 public final class Race<T> implements AutoCloseable {
     private final Executor threads;
-    private final List<Request> begun = new ArrayList<>();
-    private final BlockingQueue<Future<T>> ended = new LinkedBlockingQueue<>();
+    private final List<Future<Optional<T>>> requests = new ArrayList<>();
+
+    /** Gets a permit whenever a request ends. */
+    private final Semaphore endings = new Semaphore(0);
 
     public Race(Executor threads) {
         this.threads = threads;
     }
 
-    private final class Request extends FutureTask<T> {
-        Request(Callable<T> work) {
-            super(work);
-        }
-
-        @Override
-        protected void done() {
-            ended.add(this);
-        }
-    }
-
-    /** Begins a request. {@link #next} will return the same object. */
+    /** Begins a request, which must stop soon after its thread is interrupted. */
     @CanIgnoreReturnValue
-    public Future<T> begin(Callable<T> work) {
-        var request = new Request(work);
-        begun.add(request);
+    public Future<?> begin(Callable<Optional<T>> work) {
+        var request =
+                new FutureTask<>(work) {
+                    @Override
+                    protected void done() {
+                        endings.release();
+                    }
+                };
+        requests.add(request);
         Parallel.start(threads, request);
         return request;
     }
 
-    /** The next request that ends, with a result or a failure; empty if none does in this time. */
-    public Optional<Future<T>> next(Duration most) {
+    /** Waits until a request has a result or all have ended. False if this time passes first. */
+    public boolean endsWithin(Duration most) {
+        long end = System.nanoTime() + most.toNanos();
         try {
-            return Optional.ofNullable(ended.poll(most.toNanos(), TimeUnit.NANOSECONDS));
+            while (!requests.stream().allMatch(Future::isDone) && winner().isEmpty()) {
+                if (!endings.tryAcquire(end - System.nanoTime(), TimeUnit.NANOSECONDS)) {
+                    return false;
+                }
+            }
+            return true;
         } catch (InterruptedException _) {
             throw MailException.interrupted();
         }
     }
 
+    /**
+     * Waits for the first result. If all requests end without one, throws the failure of the
+     * earliest that has failed, or is empty if none has.
+     */
+    public Optional<T> result() {
+        var _ = endsWithin(Duration.ofNanos(Long.MAX_VALUE));
+        Optional<T> won = winner();
+        if (won.isEmpty()) {
+            requests.forEach(Parallel::await);
+        }
+        return won;
+    }
+
+    private Optional<T> winner() {
+        return requests.stream()
+                .filter(it -> it.state() == Future.State.SUCCESS)
+                .flatMap(it -> it.resultNow().stream())
+                .findFirst();
+    }
+
     @Override
     public void close() {
-        begun.forEach(it -> it.cancel(true));
+        requests.forEach(it -> it.cancel(true));
     }
 }

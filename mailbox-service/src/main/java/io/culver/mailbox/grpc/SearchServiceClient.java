@@ -121,9 +121,8 @@ public final class SearchServiceClient implements TextSearch {
                         decode(
                                 request,
                                 within(search.secondOf(account), timeLeft()).queryCopy(request));
-        return new HedgedQuery(
-                        Context.current().wrap(own::get), scan, Context.current().wrap(other))
-                .run(budget.get(), patience);
+        return Step.elsewhere(
+                () -> new HedgedQuery(own::get, scan, other).run(budget.get(), patience));
     }
 
     private static Answer decode(QueryRequest request, QueryResponse response) {

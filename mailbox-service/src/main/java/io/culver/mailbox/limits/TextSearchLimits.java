@@ -50,8 +50,14 @@ public final class TextSearchLimits {
      */
     public static final Duration COMPARED_TIME = Duration.ofSeconds(30);
 
-    /** Concurrent scans: each takes a core. */
+    /** Concurrent scans that are not small: each takes a core. */
     public static final int SCANS_AT_ONCE = 2;
+
+    /** A scan needs no turn while it has read at most this: a fraction of a second of one core. */
+    public static final DataSize SMALL_SCAN_OCTETS = DataSize.ofMebibytes(8);
+
+    /** A scan of more messages is not small, however little it reads. */
+    public static final int SMALL_SCAN_MESSAGES = 1_000;
 
     /**
      * How long the search service may take between two answers while it builds or verifies indexes:

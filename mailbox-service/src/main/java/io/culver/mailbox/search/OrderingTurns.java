@@ -49,6 +49,15 @@ final class OrderingTurns {
         return turn;
     }
 
+    /** Takes a turn; false if none is free in time. */
+    static boolean await(Semaphore turns, Duration patience) {
+        try {
+            return turns.tryAcquire(patience.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (InterruptedException _) {
+            throw MailException.interrupted();
+        }
+    }
+
     /** What one command holds until it ends. Not thread-safe. */
     final class Turn implements AutoCloseable {
         private final List<Semaphore> held = new ArrayList<>();
@@ -81,18 +90,10 @@ final class OrderingTurns {
         }
 
         private void take(Semaphore turns) {
-            if (!Step.elsewhere(() -> await(turns))) {
+            if (!Step.elsewhere(() -> await(turns, patience))) {
                 throw MailboxLimit.ORDERINGS_AT_ONCE.refusal();
             }
             held.add(turns);
-        }
-
-        private boolean await(Semaphore turns) {
-            try {
-                return turns.tryAcquire(patience.toMillis(), TimeUnit.MILLISECONDS);
-            } catch (InterruptedException _) {
-                throw MailException.interrupted();
-            }
         }
 
         @Override

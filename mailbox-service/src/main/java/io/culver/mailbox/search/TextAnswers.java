@@ -4,6 +4,7 @@ import io.culver.mailbox.domain.NewContents;
 import io.culver.mailbox.domain.TextMatches;
 import io.culver.mailbox.limits.TextSearchLimits;
 import io.culver.mailbox.owner.AccountOwners;
+import io.culver.mailbox.search.TextScan.Purpose;
 import io.culver.model.AccountId;
 import io.culver.model.EmailId;
 import io.culver.model.MailError;
@@ -101,7 +102,7 @@ public final class TextAnswers {
                                 patience,
                                 () -> scanned(account, texts, candidates, minSeq));
             } catch (MailException refusal) {
-                requireUnavailable(refusal);
+                refusal.rethrowUnless(MailError.UNAVAILABLE);
                 return scan.canScan(texts, candidates.count())
                         ? scan.scan(account, texts, candidates.emails())
                         : index.query(account, texts, minSeq, Duration.ZERO).matches();
@@ -132,17 +133,11 @@ public final class TextAnswers {
             return Optional.empty();
         }
         try {
-            return Optional.of(
-                    new TextSearch.Answer(scan.scan(account, texts, candidates.emails()), minSeq));
+            List<TextMatches> found = scan.scan(account, texts, candidates.emails(), Purpose.HEDGE);
+            return Optional.of(new TextSearch.Answer(found, minSeq));
         } catch (MailException refusal) {
-            requireUnavailable(refusal);
+            refusal.rethrowUnless(MailError.UNAVAILABLE);
             return Optional.empty();
-        }
-    }
-
-    private static void requireUnavailable(MailException refusal) {
-        if (refusal.error() != MailError.UNAVAILABLE) {
-            throw refusal;
         }
     }
 
@@ -164,9 +159,9 @@ public final class TextAnswers {
             List<EmailId> rest,
             ModSeq minSeq) {
         try {
-            return joined(indexed, scan.scanNewMail(account, texts, rest));
+            return joined(indexed, scan.scan(account, texts, rest, Purpose.NEW_MAIL));
         } catch (MailException refusal) {
-            requireUnavailable(refusal);
+            refusal.rethrowUnless(MailError.UNAVAILABLE);
             return index.query(account, texts, minSeq, Duration.ZERO).matches();
         }
     }

@@ -11,6 +11,7 @@ import io.culver.mailbox.limits.TextSearchLimits;
 import io.culver.mailbox.store.BlobStore;
 import io.culver.mailbox.store.MetaPage;
 import io.culver.mailbox.store.Store;
+import io.culver.mailbox.work.Step;
 import io.culver.mime.ListedFields;
 import io.culver.mime.TextUse;
 import io.culver.mime.text.AttachedDocuments;
@@ -39,9 +40,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -66,6 +67,9 @@ public final class TextScan {
     private final BooleanSupplier isCallerGone;
     private final Semaphore turns = new Semaphore(TextSearchLimits.SCANS_AT_ONCE, true);
 
+    /** Hedges have a turn of their own, so that they delay no search that depends on its scan. */
+    private final Semaphore hedgeTurn = new Semaphore(1);
+
     /**
      * Scans messages in this store.
      *
@@ -83,6 +87,16 @@ public final class TextScan {
         this.messagesMax = messagesMax;
         this.clock = Clocks.monotonic(clock);
         this.isCallerGone = isCallerGone;
+    }
+
+    /** Why messages are scanned. Unless the search depends on it, no bucket is read. */
+    enum Purpose {
+        /** Nothing else can answer. */
+        ONLY_SOURCE,
+        /** The index lags, and the search could also wait for it. */
+        NEW_MAIL,
+        /** The search node is late, but may still answer. Such a scan waits for no turn. */
+        HEDGE
     }
 
     /** Receives the texts of messages. */
@@ -120,20 +134,11 @@ public final class TextScan {
      */
     public List<TextMatches> scan(
             AccountId account, List<SearchCriteria> texts, List<EmailId> emails) {
-        return scan(store.blobs(), account, texts, emails);
+        return scan(account, texts, emails, Purpose.ONLY_SOURCE);
     }
 
-    /**
-     * The same for a search that can wait for its index instead: it also fails for mail in a
-     * bucket.
-     */
-    List<TextMatches> scanNewMail(
-            AccountId account, List<SearchCriteria> texts, List<EmailId> emails) {
-        return scan(store.blobs().withoutBuckets(), account, texts, emails);
-    }
-
-    private List<TextMatches> scan(
-            BlobStore blobs, AccountId account, List<SearchCriteria> texts, List<EmailId> emails) {
+    List<TextMatches> scan(
+            AccountId account, List<SearchCriteria> texts, List<EmailId> emails, Purpose purpose) {
         if (!canScan(texts, emails.size())) {
             throw MailboxLimit.SCANNED_MESSAGES.refusal();
         }
@@ -141,12 +146,7 @@ public final class TextScan {
                 texts.stream().map(SearchCriteria.OfText.class::cast).toList();
         List<Roaring64NavigableMap> found =
                 wanted.stream().map(_ -> new Roaring64NavigableMap()).toList();
-        read(
-                blobs,
-                account,
-                emails,
-                wanted,
-                SCAN,
+        Visitor matching =
                 (email, text, hasDocuments) -> {
                     var finder = TextFinder.of(wanted);
                     TextFinder.Matches mail = finder.with(text.apply(finder));
@@ -154,10 +154,13 @@ public final class TextScan {
                         if (mail.contains(wanted.get(i))) {
                             found.get(i).addLong(email.value());
                         } else if (hasDocuments && !isAboutHeader(wanted.get(i))) {
-                            throw unavailable("Only the search service reads documents");
+                            throw new MailException(
+                                    MailError.UNAVAILABLE,
+                                    "Only the search service reads documents");
                         }
                     }
-                });
+                };
+        new Reading(purpose, account, wanted, SCAN, matching).readAll(emails);
         return found.stream().map(TextMatches::unscored).toList();
     }
 
@@ -187,48 +190,12 @@ public final class TextScan {
             List<SearchCriteria.OfText> wanted,
             Budget budget,
             Visitor visitor) {
-        read(store.blobs(), account, emails, wanted, budget, visitor);
-    }
-
-    private void read(
-            BlobStore blobs,
-            AccountId account,
-            List<EmailId> emails,
-            List<SearchCriteria.OfText> wanted,
-            Budget budget,
-            Visitor visitor) {
-
-        var reading =
-                new Reading(
-                        blobs,
-                        account,
-                        wanted,
-                        budget,
-                        clock.instant().plus(budget.time()),
-                        visitor);
-        boolean isTurn = false;
-        try {
-            isTurn = turns.tryAcquire(budget.time().toMillis(), TimeUnit.MILLISECONDS);
-            if (!isTurn) {
-                throw MailboxLimit.SCANS_AT_ONCE.refusal();
-            }
-            reading.readAll(emails);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw unavailable("Interrupted while waiting");
-        } finally {
-            if (isTurn) {
-                turns.release();
-            }
-        }
-    }
-
-    private static MailException unavailable(String why) {
-        return new MailException(MailError.UNAVAILABLE, why);
+        new Reading(Purpose.ONLY_SOURCE, account, wanted, budget, visitor).readAll(emails);
     }
 
     /** One search and its remaining budget. */
     private final class Reading {
+        private final Purpose purpose;
         private final AccountId account;
 
         /** Whether the headers of the messages are enough. */
@@ -242,27 +209,48 @@ public final class TextScan {
         private final Visitor visitor;
         private final BlobStore octets;
         private final BlobReader reader;
-        private long octetsLeft;
+        private long octetsRead;
+        private Optional<Semaphore> turn = Optional.empty();
 
         Reading(
-                BlobStore octets,
+                Purpose purpose,
                 AccountId account,
                 List<SearchCriteria.OfText> wanted,
                 Budget budget,
-                Instant end,
                 Visitor visitor) {
+            this.purpose = purpose;
             this.account = account;
             this.isHeader = wanted.stream().allMatch(TextScan::isAboutHeader);
             this.isListed = wanted.stream().allMatch(TextScan::isAboutListedField);
             this.budget = budget;
-            this.end = end;
+            this.end = clock.instant().plus(budget.time());
             this.visitor = visitor;
-            this.octetsLeft = budget.octets().octets();
-            this.octets = octets;
+            octets =
+                    purpose == Purpose.ONLY_SOURCE ? store.blobs() : store.blobs().withoutBuckets();
             reader = new BlobReader(octets, account);
         }
 
         void readAll(List<EmailId> emails) {
+            try {
+                if (emails.size() > TextSearchLimits.SMALL_SCAN_MESSAGES) {
+                    takeTurn();
+                }
+                readBatches(emails);
+            } finally {
+                turn.ifPresent(Semaphore::release);
+            }
+        }
+
+        private void takeTurn() {
+            Semaphore source = purpose == Purpose.HEDGE ? hedgeTurn : turns;
+            Duration patience = purpose == Purpose.HEDGE ? Duration.ZERO : until(end);
+            if (!Step.elsewhere(() -> OrderingTurns.await(source, patience))) {
+                throw MailboxLimit.SCANS_AT_ONCE.refusal();
+            }
+            turn = Optional.of(source);
+        }
+
+        private void readBatches(List<EmailId> emails) {
             for (int first = 0; first < emails.size(); ) {
                 List<EmailId> batch =
                         emails.subList(
@@ -304,7 +292,9 @@ public final class TextScan {
 
         private void requireTime() {
             Effort.giveWay();
-            if (isCallerGone.getAsBoolean() || clock.instant().isAfter(end)) {
+            boolean isCancelled =
+                    Thread.currentThread().isInterrupted() || isCallerGone.getAsBoolean();
+            if (isCancelled || clock.instant().isAfter(end)) {
                 throw budget.exceeded().refusal();
             }
         }
@@ -321,9 +311,12 @@ public final class TextScan {
         }
 
         private Octets read(EmailId email, MessageMeta meta, Span span) {
-            octetsLeft -= span.length();
-            if (octetsLeft < 0) {
+            octetsRead += span.length();
+            if (octetsRead > budget.octets().octets()) {
                 throw MailboxLimit.SCAN_OCTETS.refusal();
+            }
+            if (turn.isEmpty() && octetsRead > TextSearchLimits.SMALL_SCAN_OCTETS.octets()) {
+                takeTurn();
             }
             if (span.offset() > 0) {
                 requireTime();

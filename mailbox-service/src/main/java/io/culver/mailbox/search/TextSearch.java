@@ -27,7 +27,8 @@ public interface TextSearch {
     /**
      * The same. If the service is late, the answer may come from another source.
      *
-     * @param scan answers without the service; empty if it cannot. Runs on the calling thread.
+     * @param scan answers without the service; empty if it cannot. It runs on another thread, which
+     *     is interrupted if the service answers first.
      */
     Answer query(
             AccountId account,

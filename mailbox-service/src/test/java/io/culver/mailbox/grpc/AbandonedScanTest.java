@@ -43,9 +43,12 @@ class AbandonedScanTest {
         Store memory = MemoryStore.open();
         var blobs = new SlowBlobs(memory.blobs());
         try (var running = new RunningService(ReplacedPort.in(memory, blobs))) {
-            byte[][] mails = new byte[MailboxLimits.BEGINNINGS + 1][];
-            Arrays.fill(mails, mail("one of two batches"));
-            long mailbox = running.append("INBOX", mails).getMailboxId();
+            int messages = TextSearchLimits.SMALL_SCAN_MESSAGES + 1; // so that scans need turns
+            byte[][] mails = new byte[messages / 2][];
+            Arrays.fill(mails, mail("one of several batches"));
+            running.append("INBOX", mails);
+            running.append("INBOX", mails);
+            long mailbox = running.append("INBOX", mail("the last")).getMailboxId();
             running.search.isDown = true;
             for (int time = 0; time < TextSearchLimits.SCANS_AT_ONCE; time++) {
                 searchAndDisconnect(running, blobs, mailbox);
@@ -53,8 +56,10 @@ class AbandonedScanTest {
             assertEquals(TextSearchLimits.SCANS_AT_ONCE, blobs.reads.get());
 
             // The abandoned scans have released their permits.
-            assertEquals(UidSet.of(new Uid(1), new Uid(mails.length)), search(running, mailbox));
-            assertEquals(TextSearchLimits.SCANS_AT_ONCE + 2, blobs.reads.get());
+            assertEquals(UidSet.of(new Uid(1), new Uid(messages)), search(running, mailbox));
+            int batches =
+                    2 * Math.ceilDiv(MailboxLimits.METAS_PER_READ, MailboxLimits.BEGINNINGS) + 1;
+            assertEquals(TextSearchLimits.SCANS_AT_ONCE + batches, blobs.reads.get());
         }
     }
 

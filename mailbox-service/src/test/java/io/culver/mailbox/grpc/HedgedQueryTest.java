@@ -1,6 +1,9 @@
 package io.culver.mailbox.grpc;
 
+import static io.culver.testkit.Eventually.eventually;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.mailbox.search.TextSearch.Answer;
@@ -10,10 +13,15 @@ import io.culver.model.ModSeq;
 import io.culver.runtime.probe.SecondRequests;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -72,6 +80,69 @@ class HedgedQueryTest {
                 OWN,
                 new HedgedQuery(this::late, Optional::empty, this::refusing)
                         .run(budget, Duration.ZERO));
+    }
+
+    @Test
+    void aLateNodeThatAnswersStopsTheScanAndNoOtherNodeIsAsked() throws InterruptedException {
+        var scanner = new AtomicReference<Thread>();
+        var isOtherAsked = new AtomicBoolean();
+        Supplier<Optional<Answer>> endless =
+                () -> {
+                    scanner.set(Thread.currentThread());
+                    released.countDown();
+                    while (!Thread.currentThread().isInterrupted()) {
+                        LockSupport.park();
+                    }
+                    return Optional.empty();
+                };
+        Callable<Answer> other = () -> isOtherAsked.getAndSet(true) ? OWN : OTHER;
+
+        assertEquals(OWN, new HedgedQuery(this::late, endless, other).run(budget, Duration.ZERO));
+
+        Objects.requireNonNull(scanner.get()).join();
+        assertFalse(isOtherAsked.get());
+        assertEquals(90, hedgesLeft(), "a useless hedge costs ten of the hundred");
+    }
+
+    @Test
+    void theSecondSourceIsAwaitedIfTheLateNodeFails() {
+        var node = new AtomicReference<Thread>();
+        Callable<Answer> failing =
+                () -> {
+                    node.set(Thread.currentThread());
+                    released.await();
+                    return refusing();
+                };
+        Callable<Answer> afterTheFailure =
+                () -> {
+                    released.countDown();
+                    eventually(() -> node.get() != null && !node.get().isAlive());
+                    return OTHER;
+                };
+
+        assertEquals(
+                OTHER,
+                new HedgedQuery(failing, Optional::empty, afterTheFailure)
+                        .run(budget, Duration.ZERO));
+        assertEquals(99, hedgesLeft());
+    }
+
+    @Test
+    void ifAllFailItFailsAsTheAccountsNode() {
+        Callable<Answer> failing =
+                () -> {
+                    released.await();
+                    throw new MailException(MailError.LIMIT, "Search takes too long");
+                };
+        var query = new HedgedQuery(failing, Optional::empty, this::refusing);
+
+        var refusal = assertThrows(MailException.class, () -> query.run(budget, Duration.ZERO));
+
+        assertEquals(MailError.LIMIT, refusal.error());
+    }
+
+    private long hedgesLeft() {
+        return Stream.generate(budget::trySpend).takeWhile(hasOne -> hasOne).count();
     }
 
     @Test

@@ -14,6 +14,9 @@ public final class SecondRequests {
     /** First requests that earn a second one. */
     static final int COST = 10;
 
+    /** First requests that pay for a second one that was of no use. */
+    static final int USELESS_COST = 100;
+
     /** Second requests that can be saved up: enough until a slow source is passed over. */
     static final int BURST = 100;
 
@@ -26,5 +29,13 @@ public final class SecondRequests {
     /** Takes one second request from the budget; false if it has none. */
     public boolean trySpend() {
         return credit.tryTake(COST);
+    }
+
+    /**
+     * Counts a second request that was of no use. Most are on an overloaded machine, where they
+     * only add to the load, so they become ten times as rare.
+     */
+    public void countUseless() {
+        credit.take(USELESS_COST - COST);
     }
 }

@@ -7,7 +7,6 @@ import io.culver.model.Neighbour;
 import io.culver.model.Octets;
 import io.culver.node.feature.bucket.access.BucketWatch;
 import io.culver.node.feature.bucket.domain.Extent;
-import io.culver.runtime.Parallel;
 import io.culver.runtime.Race;
 import io.culver.runtime.probe.SecondRequests;
 import io.culver.storage.bucket.Bucket;
@@ -83,8 +82,10 @@ final class BucketReads {
             throw unavailable();
         }
         budget.countFirst();
-        try (var read = new Read(extent, inOrder(first), needed)) {
-            return read.run(first == FASTEST);
+        try {
+            return new Read(extent, inOrder(first), needed).run(first == FASTEST);
+        } finally {
+            free.release(needed);
         }
     }
 
@@ -97,48 +98,31 @@ final class BucketReads {
         return isSlow || order.getFirst().isFailing() ? order.reversed() : order;
     }
 
-    private record Asked(Source source, Future<Optional<Octets>> answer) {}
+    private record Found(Source source, Octets octets) {}
 
-    /** The requests for one range. It has taken room for one of them. */
-    private final class Read implements AutoCloseable {
+    /** The requests for one range. It has room for one of them. */
+    private final class Read {
         private final Extent extent;
         private final Deque<Source> unasked;
         private final int needed;
-        private final Race<Optional<Octets>> race = new Race<>(threads);
-
-        /** The oldest first. */
-        private final List<Asked> running = new ArrayList<>();
-
         private final long end = System.nanoTime() + ObjectLimits.READ_TIME.toNanos();
-        private int taken;
 
         Read(Extent extent, List<Source> order, int needed) {
             this.extent = extent;
             this.unasked = new ArrayDeque<>(order);
             this.needed = needed;
-            taken = needed;
         }
 
-        Optional<Octets> run(boolean mayAskBoth) {
+        Optional<Octets> run(boolean mayHedge) {
             boolean hasFailed = false;
-            askNext();
-            if (mayAskBoth) {
-                askBothIfLate();
-            }
-            while (!running.isEmpty()) {
-                Source first = running.getFirst().source();
-                Asked ended = awaitNext();
+            while (!unasked.isEmpty()) {
                 try {
-                    Optional<Octets> found = Parallel.await(ended.answer());
+                    Optional<Octets> found = askNext(mayHedge);
                     if (found.isPresent()) {
-                        first.count(ended.source().equals(first));
                         return found;
                     }
                 } catch (BucketException _) {
                     hasFailed = true; // the watch knows the cause
-                }
-                if (running.isEmpty() && !unasked.isEmpty()) {
-                    askNext();
                 }
             }
             if (hasFailed) {
@@ -147,45 +131,48 @@ final class BucketReads {
             return Optional.empty();
         }
 
-        private void askNext() {
-            Source source = unasked.removeFirst();
-            running.add(new Asked(source, race.begin(() -> source.read(extent))));
-        }
-
-        private void askBothIfLate() {
+        /** Asks the next bucket, and the other one too if it is late. */
+        private Optional<Octets> askNext(boolean mayHedge) {
+            Source first = unasked.removeFirst();
             Duration transfer = Duration.ofSeconds(extent.length()).dividedBy(PACE);
-            boolean isLate =
-                    !unasked.isEmpty()
-                            && race.next(SecondRequests.PATIENCE.plus(transfer)).isEmpty();
-            if (isLate && budget.trySpend() && free.tryAcquire(needed)) {
-                taken += needed;
-                askNext();
+            boolean isHedged = false;
+            try (var race = new Race<Found>(threads)) {
+                Future<?> firstRequest = race.begin(() -> ask(first));
+                isHedged =
+                        mayHedge
+                                && !unasked.isEmpty()
+                                && !race.endsWithin(SecondRequests.PATIENCE.plus(transfer))
+                                && budget.trySpend()
+                                && free.tryAcquire(needed);
+                Source last = isHedged ? unasked.removeFirst() : first;
+                if (isHedged) {
+                    race.begin(() -> ask(last));
+                }
+                if (!race.endsWithin(Duration.ofNanos(end - System.nanoTime()))) {
+                    throw trickles(firstRequest.isDone() ? last : first);
+                }
+                Optional<Found> found = race.result();
+                if (found.isPresent()) {
+                    Source winner = found.get().source();
+                    Source awaited = firstRequest.isDone() ? winner : first;
+                    awaited.count(awaited.equals(winner));
+                }
+                return found.map(Found::octets);
+            } finally {
+                free.release(isHedged ? needed : 0);
             }
         }
 
-        /**
-         * Removes a request that has ended. A bucket that trickles fails here, as none of its own
-         * time limits ends.
-         */
-        private Asked awaitNext() {
-            do {
-                for (int i = 0; i < running.size(); i++) {
-                    if (running.get(i).answer().isDone()) {
-                        return running.remove(i);
-                    }
-                }
-            } while (race.next(Duration.ofNanos(end - System.nanoTime())).isPresent());
-            Source source = running.getFirst().source();
+        private Optional<Found> ask(Source source) {
+            return source.read(extent).map(it -> new Found(source, it));
+        }
+
+        /** A bucket that trickles fails here, as none of its own time limits ends. */
+        private MailException trickles(Source source) {
             source.failed(
                     extent,
                     new BucketException(source.bucket, BucketFault.AWAY, "it sends too slowly"));
-            throw unavailable();
-        }
-
-        @Override
-        public void close() {
-            race.close();
-            free.release(taken);
+            return unavailable();
         }
     }
 
