@@ -140,7 +140,6 @@ public final class JmapFrontend implements Site, AutoCloseable {
         }
         SharedLogin login = logins.of(request);
         Effort.chargeTo(login.own().id());
-        Effort.awaitTurn();
         String route = request.method() + " " + request.path();
         if (route.startsWith("GET " + BlobDownload.PREFIX)) {
             return BlobDownload.of(request, login, rooms);

@@ -1,25 +1,24 @@
 package io.culver.model;
 
-import java.util.function.Supplier;
-
 /**
- * Lets a long loop over users' input tell the scheduler that it still computes. Java never
- * interrupts a virtual thread that does. The model knows no scheduler, so that binds itself here.
+ * The request that a thread works for, as far as a loop over users' input must know it. Java never
+ * interrupts a virtual thread that computes, so such a loop calls {@link #giveWay}.
  */
-public final class Computing {
-    private static final ScopedValue<Runnable> GIVE_WAY = ScopedValue.newInstance();
+public interface Computing {
+    /** The one scoped value of a request. Only the runtime's request context binds it. */
+    ScopedValue<Computing> CURRENT = ScopedValue.newInstance();
 
-    private Computing() {}
+    /** Notifies the scheduler that the request still computes. */
+    void count();
 
-    /** Does work in which {@link #giveWay} runs the given step. */
-    public static <T> T scheduled(Runnable giveWay, Supplier<T> work) {
-        return ScopedValue.where(GIVE_WAY, giveWay).call(work::get);
-    }
-
-    /** May pause the calling request, or end it. Does nothing outside a request. */
-    public static void giveWay() {
-        if (GIVE_WAY.isBound()) {
-            GIVE_WAY.get().run();
+    /**
+     * Lets other requests go first if this one has computed for long, and may end a read. Takes
+     * about 30 ns otherwise, and does nothing outside a request. To be called about every
+     * millisecond or more often, and without a lock that others need.
+     */
+    static void giveWay() {
+        if (CURRENT.isBound()) {
+            CURRENT.get().count();
         }
     }
 }

@@ -3,7 +3,10 @@ package io.culver.mailbox;
 import io.culver.mailbox.grpc.Streaming;
 import io.culver.mailbox.peer.Peers;
 import io.culver.mailbox.round.Rounds;
-import io.culver.mailbox.work.Workload;
+import io.culver.runtime.schedule.Scheduler;
+import io.culver.runtime.schedule.Workload;
+import io.micrometer.core.instrument.FunctionCounter;
+import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.opentelemetry.api.trace.Tracer;
 import java.time.Clock;
@@ -27,7 +30,14 @@ public record NodeEnvironment(
     /** With new threads, which {@link MailboxService#close} ends. */
     public static NodeEnvironment of(
             Peers peers, Clock clock, RandomGenerator random, MeterRegistry meters, Tracer tracer) {
-        var workload = new Workload(Runtime.getRuntime().availableProcessors(), meters);
+        var workload = new Workload(Scheduler.OF_THIS_PROCESS);
+        Gauge.builder("culver_work_running", workload, Workload::running).register(meters);
+        Gauge.builder("culver_work_waiting", workload, Workload::waiting).register(meters);
+        FunctionCounter.builder(
+                        "culver_work_delay_seconds_total",
+                        workload,
+                        it -> it.delayed().toMillis() / 1000.0)
+                .register(meters);
         return new NodeEnvironment(
                 peers, new NodeThreads(), workload, clock, random, meters, tracer);
     }

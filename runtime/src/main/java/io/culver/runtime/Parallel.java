@@ -24,8 +24,9 @@ import java.util.stream.Gatherers;
 import org.slf4j.MDC;
 
 /**
- * Runs work on other threads, with the {@link WritePermit} of its caller. Only {@link #detach}
- * leaves the permit behind. No other scoped value is passed on. ADR 0099
+ * Runs work on other threads, in the {@link RequestContext} of its caller: with the caller's write
+ * permit, and on the budget of the caller's user. Only {@link #detach} leaves the context behind.
+ * No other scoped value is passed on. ADR 0099
  */
 public final class Parallel {
     /** A virtual thread for each task, with the log facts of the thread that starts it. */
@@ -80,13 +81,13 @@ public final class Parallel {
 
     /** Maps a stream that may end early. That, or a failure, interrupts the steps that run. */
     public static <T, R> Gatherer<T, ?, R> mapping(int atOnce, Function<T, R> step) {
-        WritePermit permit = WritePermit.current();
+        RequestContext context = RequestContext.current().fork();
         Map<String, String> facts = logFacts();
         return Gatherers.mapConcurrent(
                 atOnce,
                 value -> {
                     MDC.setContextMap(facts);
-                    return permit.get(() -> step.apply(value));
+                    return context.fork().resume(() -> step.apply(value));
                 });
     }
 
@@ -99,8 +100,7 @@ public final class Parallel {
 
     /** Begins work that reports its end itself. */
     public static void start(Executor threads, Runnable work) {
-        WritePermit permit = WritePermit.current();
-        threads.execute(() -> permit.run(work));
+        threads.execute(RequestContext.carried(work));
     }
 
     /**

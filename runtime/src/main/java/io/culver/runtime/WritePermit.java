@@ -14,8 +14,6 @@ public final class WritePermit {
     /** Allows all writes. */
     public static final WritePermit NONE = new WritePermit(() -> {}, () -> {});
 
-    private static final ScopedValue<WritePermit> CURRENT = ScopedValue.newInstance();
-
     private final Runnable check;
     private final Runnable onWrite;
 
@@ -31,7 +29,7 @@ public final class WritePermit {
     }
 
     public static WritePermit current() {
-        return CURRENT.orElse(NONE);
+        return RequestContext.current().permit();
     }
 
     /** Checks and notes a write that cannot fail. */
@@ -59,15 +57,14 @@ public final class WritePermit {
 
     /** Does work with this permit in place of the current one. */
     public <T> T get(Supplier<T> work) {
-        return equals(current()) ? work.get() : ScopedValue.where(CURRENT, this).call(work::get);
+        RequestContext outer = RequestContext.current();
+        return equals(outer.permit())
+                ? work.get()
+                : new RequestContext(this, outer.effort()).get(work);
     }
 
     /** As {@link #get}. */
     public void run(Runnable work) {
-        if (equals(current())) {
-            work.run();
-        } else {
-            ScopedValue.where(CURRENT, this).run(work);
-        }
+        var _ = get(RequestContext.returningTrue(work));
     }
 }

@@ -51,6 +51,7 @@ class OperatorPagesTest {
                                 io.culver.accounts.limits.AccountLimit.values(),
                                 io.culver.storage.StorageLimit.values(),
                                 io.culver.mailbox.limits.MailboxLimit.values(),
+                                io.culver.runtime.schedule.WorkLimit.values(),
                                 io.culver.search.limits.SearchLimits.Exceeded.values())
                         .flatMap(Stream::of)
                         .map(limit -> limit.name().toLowerCase(Locale.ROOT).replace('_', '-'))

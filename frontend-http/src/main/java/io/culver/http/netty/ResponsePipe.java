@@ -2,8 +2,8 @@ package io.culver.http.netty;
 
 import io.culver.http.web.Response;
 import io.culver.model.Octets;
+import io.culver.runtime.RequestContext;
 import io.culver.runtime.memory.TransferMemory;
-import io.culver.runtime.schedule.Effort;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFutureListener;
 import java.io.IOException;
@@ -25,7 +25,7 @@ final class ResponsePipe extends InputStream {
     private final Channel channel;
     private final Optional<TransferMemory.Lease> lease;
     private final ChannelFutureListener onClose = _ -> close();
-    private final Thread writer = Thread.ofVirtual().unstarted(Effort.continued(this::write));
+    private final Thread writer = Thread.ofVirtual().unstarted(RequestContext.carried(this::write));
     private ByteBuffer piece = ByteBuffer.allocate(0);
     private volatile boolean isOver;
 

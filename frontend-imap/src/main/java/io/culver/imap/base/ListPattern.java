@@ -1,8 +1,8 @@
 package io.culver.imap.base;
 
 import io.culver.imap.wire.ArgumentReader;
+import io.culver.model.Computing;
 import io.culver.model.Normalization;
-import io.culver.runtime.schedule.Effort;
 import java.text.Normalizer;
 import java.util.Optional;
 import java.util.regex.MatchResult;
@@ -85,7 +85,7 @@ public record ListPattern(String text) {
 
     /** Whether a shown name matches. */
     public boolean matches(String name, char separator) {
-        Effort.giveWay();
+        Computing.giveWay();
         boolean startsWithInbox =
                 name.startsWith(INBOX)
                         && (name.length() == INBOX.length()
@@ -108,7 +108,7 @@ public record ListPattern(String text) {
         int n = 0;
         for (int step = 1; n < name.length(); step++) {
             if (step % BETWEEN_PAUSES == 0) {
-                Effort.giveWay();
+                Computing.giveWay();
             }
             char expected = p < text.length() ? text.charAt(p) : 0;
             if (expected == '*') {

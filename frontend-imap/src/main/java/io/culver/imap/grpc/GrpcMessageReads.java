@@ -5,6 +5,7 @@ import io.culver.imap.limits.ClientPace;
 import io.culver.imap.limits.FrontendLimits;
 import io.culver.imap.store.EarlyContents;
 import io.culver.imap.store.OpenMailbox;
+import io.culver.model.Computing;
 import io.culver.model.ContentRange;
 import io.culver.model.EmailId;
 import io.culver.model.MailError;
@@ -37,7 +38,6 @@ import io.culver.proto.mailbox.v1.MessagesGrpc.MessagesBlockingV2Stub;
 import io.culver.proto.mailbox.v1.ReadRequest;
 import io.culver.proto.mailbox.v1.UidlsRequest;
 import io.culver.runtime.memory.TransferMemory;
-import io.culver.runtime.schedule.Effort;
 import io.grpc.Channel;
 import io.grpc.stub.BlockingClientCall;
 import java.util.ArrayList;
@@ -178,7 +178,7 @@ final class GrpcMessageReads {
                 },
                 response -> {
                     for (DescribeResponse.Description it : response.getDescriptionsList()) {
-                        Effort.giveWay();
+                        Computing.giveWay();
                         EmailId email = view.toShown(NumberCodec.emailId(it.getEmailId()));
                         each.accept(email, MetaCodec.decodeParts(it.getMeta()));
                         received.add(email);

@@ -79,9 +79,6 @@ public final class InputHandler {
         if (session.state() instanceof State.LoggedIn it) {
             Effort.chargeTo(it.account().identity().account());
         }
-        if (input instanceof Input.Line) {
-            Effort.awaitTurn();
-        }
         dispatcher.nameInLogs();
         dialogue.update();
         var writer =

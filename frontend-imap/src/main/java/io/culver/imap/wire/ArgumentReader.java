@@ -3,6 +3,7 @@ package io.culver.imap.wire;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.imap.wire.MessageSet.Range;
 import io.culver.mime.Charsets;
+import io.culver.model.Computing;
 import io.culver.model.Flag;
 import io.culver.model.Flags;
 import io.culver.model.InternalDate;
@@ -14,7 +15,6 @@ import io.culver.model.ModifiedUtf7;
 import io.culver.model.NameForm;
 import io.culver.model.RawText;
 import io.culver.model.Secret;
-import io.culver.runtime.schedule.Effort;
 import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -144,7 +144,7 @@ public final class ArgumentReader extends CommandCursor {
             if (!elements.isEmpty()) {
                 space();
             }
-            Effort.giveWay();
+            Computing.giveWay();
             elements.add(element.get());
         }
         close();

@@ -3,9 +3,9 @@ package io.culver.jmap.core;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.LoadingCache;
 import io.culver.model.AccountId;
+import io.culver.model.Computing;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
-import io.culver.runtime.schedule.Effort;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -79,7 +79,7 @@ public final class RequestRooms {
          */
         public void take(long octets) {
             if (++takings % BETWEEN_PAUSES == 0) {
-                Effort.giveWay();
+                Computing.giveWay();
             }
             used += octets;
             if (used > JmapLimits.TOTAL_OCTETS) {
@@ -114,7 +114,7 @@ public final class RequestRooms {
 
         /** Runs a step, and afterwards counts only its result. */
         public <T extends JsonNode> T keep(Supplier<T> step) {
-            Effort.giveWay();
+            Computing.giveWay();
             long before = used;
             try {
                 T result = step.get();

@@ -11,6 +11,7 @@ import io.culver.mime.MessageReader;
 import io.culver.mime.ParsedMessage;
 import io.culver.model.AccountId;
 import io.culver.model.BodyPart;
+import io.culver.model.Computing;
 import io.culver.model.EmailId;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
@@ -19,7 +20,6 @@ import io.culver.model.email.EmailRow;
 import io.culver.model.email.Piecewise;
 import io.culver.runtime.memory.HeapShare;
 import io.culver.runtime.memory.TransferMemory;
-import io.culver.runtime.schedule.Effort;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -221,7 +221,7 @@ public final class Blobs {
 
     private InputStream counted(InputStream octets) {
         return new Piecewise(_ -> {
-            Effort.giveWay();
+            Computing.giveWay();
             byte[] piece = read(octets, PIECE);
             left -= piece.length;
             if (left < 0) {

@@ -18,7 +18,6 @@ import io.culver.mailbox.round.Round;
 import io.culver.mailbox.round.Rounds;
 import io.culver.mailbox.search.TextSearch;
 import io.culver.mailbox.store.Store;
-import io.culver.mailbox.work.Workload;
 import io.culver.model.AccountId;
 import io.culver.model.DataSize;
 import io.culver.model.ModSeq;
@@ -44,6 +43,8 @@ import io.culver.node.frame.api.Surroundings;
 import io.culver.proto.log.LogFacts;
 import io.culver.proto.routing.Nodes;
 import io.culver.runtime.WritePermit;
+import io.culver.runtime.schedule.Scheduler;
+import io.culver.runtime.schedule.Workload;
 import io.culver.storage.codec.SealingKeys;
 import io.grpc.Channel;
 import io.grpc.ClientInterceptors;
@@ -173,7 +174,7 @@ final class CutNode implements AutoCloseable {
                 new NodeEnvironment(
                         new Others(world, false),
                         new NodeThreads(this::counted, this::realTime),
-                        new Workload(2, meters),
+                        new Workload(Scheduler.OF_THIS_PROCESS),
                         world.clock,
                         new SecureRandom(),
                         meters,

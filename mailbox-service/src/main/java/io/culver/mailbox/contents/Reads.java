@@ -1,7 +1,7 @@
 package io.culver.mailbox.contents;
 
-import io.culver.mailbox.work.Step;
 import io.culver.runtime.Parallel;
+import io.culver.runtime.schedule.Step;
 import java.time.Duration;
 import java.util.concurrent.Future;
 

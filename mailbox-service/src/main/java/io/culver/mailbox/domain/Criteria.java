@@ -1,11 +1,11 @@
 package io.culver.mailbox.domain;
 
+import io.culver.model.Computing;
 import io.culver.model.Flags;
 import io.culver.model.ModSeq;
 import io.culver.model.SearchCriteria;
 import io.culver.model.SearchCriteria.DateOf;
 import io.culver.model.UidSet;
-import io.culver.runtime.schedule.Effort;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -110,7 +110,7 @@ public final class Criteria {
         List<SelectedRows> selected = new ArrayList<>();
         for (int i = 0; i < messages.segments().size(); i++) {
             Segment segment = messages.segments().get(i);
-            Effort.giveWay();
+            Computing.giveWay();
             BitSet rows = search.rows(segment);
             if (!rows.isEmpty()) {
                 selected.add(new SelectedRows(i, segment, rows));
@@ -174,7 +174,7 @@ public final class Criteria {
 
     private static RowSearch rows(RowTest test) {
         return segment -> {
-            Effort.giveWay();
+            Computing.giveWay();
             BitSet rows = new BitSet(segment.count());
             for (int row = 0; row < segment.count(); row++) {
                 if (test.test(segment, row)) {

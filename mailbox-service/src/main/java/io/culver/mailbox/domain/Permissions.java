@@ -3,6 +3,7 @@ package io.culver.mailbox.domain;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.model.Actor;
 import io.culver.model.AnnotationName;
+import io.culver.model.Computing;
 import io.culver.model.FlagChange;
 import io.culver.model.Flags;
 import io.culver.model.ListedMailbox;
@@ -14,7 +15,6 @@ import io.culver.model.MailboxName;
 import io.culver.model.NamespaceNames;
 import io.culver.model.Right;
 import io.culver.model.Rights;
-import io.culver.runtime.schedule.Effort;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -76,7 +76,7 @@ public final class Permissions {
     public List<ListedMailbox> list(List<MailboxBranch> branches) {
         NavigableSet<MailboxName> names = new TreeSet<>();
         for (MailboxBranch branch : branches) {
-            Effort.giveWay();
+            Computing.giveWay();
             branch.top()
                     .filter(it ->
                             isListed(it)

@@ -4,6 +4,7 @@ import com.google.protobuf.MessageLite;
 import io.culver.mailbox.limits.MailboxLimit;
 import io.culver.mailbox.limits.WorkLimits;
 import io.culver.runtime.memory.TransferMemory;
+import io.culver.runtime.schedule.Workload;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ServerCallStreamObserver;
@@ -83,7 +84,7 @@ final class PacedObserver<R> {
                     throw cancelled();
                 }
                 if (hasLostLease) {
-                    throw MailboxLimit.TRANSFER_MEMORY.refusal(WorkLimits.QUEUE);
+                    throw MailboxLimit.TRANSFER_MEMORY.refusal(Workload.QUEUE);
                 }
                 changed.await();
             }

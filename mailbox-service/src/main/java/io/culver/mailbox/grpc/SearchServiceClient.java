@@ -6,7 +6,6 @@ import io.culver.mailbox.limits.MailboxLimit;
 import io.culver.mailbox.limits.MailboxLimits;
 import io.culver.mailbox.limits.TextSearchLimits;
 import io.culver.mailbox.search.TextSearch;
-import io.culver.mailbox.work.Step;
 import io.culver.model.AccountId;
 import io.culver.model.ModSeq;
 import io.culver.model.SearchCriteria;
@@ -26,6 +25,7 @@ import io.culver.proto.search.v1.QueryRequest;
 import io.culver.proto.search.v1.QueryResponse;
 import io.culver.proto.search.v1.SearchGrpc;
 import io.culver.runtime.probe.SecondRequests;
+import io.culver.runtime.schedule.Step;
 import io.grpc.Channel;
 import io.grpc.Context;
 import io.grpc.Deadline;
@@ -114,14 +114,14 @@ public final class SearchServiceClient implements TextSearch {
                         : TextSearchLimits.SEARCH_NODE_WAIT_SHORT;
         Supplier<Answer> own = () -> decode(request, ask(account, request, wait));
         if (budget.isEmpty()) {
-            return Step.elsewhere(own);
+            return Step.atSearchNodes(own);
         }
         Callable<Answer> other =
                 () ->
                         decode(
                                 request,
                                 within(search.secondOf(account), timeLeft()).queryCopy(request));
-        return Step.elsewhere(
+        return Step.atSearchNodes(
                 () -> new HedgedQuery(own::get, scan, other).run(budget.get(), patience));
     }
 

@@ -1,10 +1,10 @@
 package io.culver.mailbox.grpc;
 
-import com.google.protobuf.MessageLite;
-import io.culver.mailbox.work.Step;
+import io.culver.model.Computing;
 import io.culver.proto.server.Streams;
 import io.culver.runtime.Parallel;
-import io.culver.runtime.schedule.Effort;
+import io.culver.runtime.schedule.Job;
+import io.culver.runtime.schedule.Step;
 import io.grpc.Context;
 import io.grpc.stub.StreamObserver;
 import java.util.concurrent.Executor;
@@ -20,10 +20,11 @@ public final class Streaming implements Streams {
      * @param threads run handlers that block
      */
     public Streaming(Executor threads) {
-        this.threads = threads;
+        // If the caller cancels a call, its context cancels the calls that the handler makes.
+        this.threads = Context.currentContextExecutor(threads);
     }
 
-    /** A handler holds no place while its caller does not read. */
+    /** A handler holds no slot while its caller does not read. */
     @Override
     public <R> void answer(StreamObserver<R> observer, Consumer<Consumer<R>> handler) {
         answer(observer, false, handler);
@@ -35,16 +36,17 @@ public final class Streaming implements Streams {
      */
     <R> void answer(StreamObserver<R> observer, boolean isShort, Consumer<Consumer<R>> handler) {
         if (isShort) {
-            handler.accept(response -> {
-                observer.onNext(response);
-                Step.count(size(response));
-            });
+            handler.accept(observer::onNext);
             observer.onCompleted();
             return;
         }
-        var paced = new PacedObserver<>(observer, Step.isDownload());
-        Consumer<R> out = response -> Step.pause(size(response), () -> paced.send(response));
-        Runnable steps = Step.next(Effort.continued(() -> handler.accept(out)));
+        var paced = new PacedObserver<>(observer, Step.isOf(Job.Kind.DOWNLOAD));
+        Consumer<R> out =
+                response -> {
+                    Computing.giveWay();
+                    Step.pause(() -> paced.send(response));
+                };
+        Runnable steps = Step.next(() -> handler.accept(out));
         Runnable work =
                 () -> {
                     try {
@@ -54,11 +56,6 @@ public final class Streaming implements Streams {
                         paced.fail(e);
                     }
                 };
-        // If the caller cancels this call, the context cancels the calls that the handler makes.
-        Parallel.start(threads, Context.current().wrap(work));
-    }
-
-    private static int size(Object response) {
-        return response instanceof MessageLite message ? message.getSerializedSize() : 0;
+        Parallel.start(threads, work);
     }
 }

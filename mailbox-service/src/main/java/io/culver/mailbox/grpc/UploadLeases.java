@@ -6,6 +6,7 @@ import io.culver.mailbox.limits.WorkLimits;
 import io.culver.proto.GrpcErrors;
 import io.culver.proto.client.CallLimits;
 import io.culver.runtime.memory.TransferMemory;
+import io.culver.runtime.schedule.Workload;
 import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
 import io.grpc.ServerCall;
 import io.grpc.StatusRuntimeException;
@@ -88,7 +89,7 @@ final class UploadLeases<Q> extends SimpleForwardingServerCallListener<Q> {
         release();
         super.onCancel(); // the handler deletes what it has stored
         StatusRuntimeException refusal =
-                GrpcErrors.toStatus(MailboxLimit.TRANSFER_MEMORY.refusal(WorkLimits.QUEUE));
+                GrpcErrors.toStatus(MailboxLimit.TRANSFER_MEMORY.refusal(Workload.QUEUE));
         call.close(refusal.getStatus(), Objects.requireNonNull(refusal.getTrailers()));
     }
 

@@ -2,12 +2,8 @@ package io.culver.mailbox.grpc;
 
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
-import io.culver.mailbox.work.Job;
-import io.culver.mailbox.work.Step;
-import io.culver.mailbox.work.Workload;
 import io.culver.model.AccountId;
 import io.culver.proto.IdCodec;
-import io.culver.proto.client.CallLimits;
 import io.culver.proto.mailbox.v1.AddEmailRequest;
 import io.culver.proto.mailbox.v1.AppendRequest;
 import io.culver.proto.mailbox.v1.DescribeRequest;
@@ -15,19 +11,16 @@ import io.culver.proto.mailbox.v1.ReadRequest;
 import io.culver.proto.trust.Caller;
 import io.culver.proto.trust.ProcessRole;
 import io.culver.runtime.memory.TransferMemory;
-import io.culver.runtime.schedule.Effort;
-import io.culver.runtime.schedule.ProcessorShares;
+import io.culver.runtime.schedule.Job;
+import io.culver.runtime.schedule.Workload;
 import io.grpc.Context;
-import io.grpc.Deadline;
 import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
-import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -134,28 +127,11 @@ public final class WorkInterceptor implements ServerInterceptor {
         return field != null && change.getField(field).equals(true);
     }
 
-    private static void pauseWithoutSlot(Runnable pause) {
-        Step.elsewhere(() -> {
-            pause.run();
-            return true;
-        });
-    }
-
-    private static Duration timeLeft() {
-        Deadline deadline = Context.current().getDeadline();
-        long most = CallLimits.STREAM.toNanos();
-        return Duration.ofNanos(
-                deadline == null
-                        ? most
-                        : Math.min(most, deadline.timeRemaining(TimeUnit.NANOSECONDS)));
-    }
-
     /** Each event of a call is a step, so an upload holds no slot between its pieces. */
     private final class Steps<Q> extends SimpleForwardingServerCallListener<Q> {
         private final ServerCall<Q, ?> call;
         private final Job.Kind kind;
         private @Nullable Job job;
-        private Optional<AccountId> user = Optional.empty();
         private boolean isOver;
 
         Steps(ServerCall<Q, ?> call, ServerCall.Listener<Q> handler, Job.Kind kind) {
@@ -180,9 +156,12 @@ public final class WorkInterceptor implements ServerInterceptor {
 
         private Job accept(Message request) {
             Job.Kind actual = mayBeDone(request) ? Job.Kind.SEQUEL : kind;
-            user = RequestAccount.in(request).map(it -> IdCodec.accountUse(it).user());
+            Optional<AccountId> user =
+                    RequestAccount.in(request).map(it -> IdCodec.accountUse(it).user());
             return workload.accept(
-                    isIndexing(call, request) ? Job.Kind.BACKGROUND : actual, user, timeLeft());
+                    isIndexing(call, request) ? Job.Kind.BACKGROUND : actual,
+                    user,
+                    Context.current()::isCancelled);
         }
 
         @Override
@@ -202,27 +181,10 @@ public final class WorkInterceptor implements ServerInterceptor {
                 accepted.run(() -> {
                     isOver = call.isCancelled();
                     if (!isOver) {
-                        share(accepted, work);
+                        work.run();
                     }
                 });
             }
-        }
-
-        /** Long work gives way to others, and a read ends with its call. */
-        private void share(Job accepted, Runnable work) {
-            var effort =
-                    new Effort(
-                            ProcessorShares.OF_THIS_PROCESS,
-                            Context.current()::isCancelled,
-                            WorkInterceptor::pauseWithoutSlot);
-            effort.run(() -> {
-                user.ifPresent(Effort::chargeTo);
-                if (accepted.reads()) {
-                    Effort.read(work);
-                } else {
-                    work.run();
-                }
-            });
         }
     }
 }

@@ -10,9 +10,7 @@ import java.time.Duration;
  * receives. Metrics count refusals by these names.
  */
 public enum MailboxLimit {
-    OVERLOAD(MailError.UNAVAILABLE, "The node is overloaded"),
     TRANSFER_MEMORY(MailError.UNAVAILABLE, "Too many downloads and uploads at once"),
-    ACCOUNT_CALLS(MailError.UNAVAILABLE, "The account has too many calls at once"),
     QUEUED_REQUESTS(MailError.UNAVAILABLE, "The account is busy"),
     QUEUE_TIME(MailError.UNAVAILABLE, "The account is busy"),
     LOST_RACES(MailError.UNAVAILABLE, "The account is busy elsewhere"),

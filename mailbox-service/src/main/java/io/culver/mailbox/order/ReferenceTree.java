@@ -1,6 +1,6 @@
 package io.culver.mailbox.order;
 
-import io.culver.runtime.schedule.Effort;
+import io.culver.model.Computing;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -51,7 +51,7 @@ final class ReferenceTree {
 
     /** Step 1: links the references to each other (A), then the last one to the message (B). */
     private void link(int message, long[] references) {
-        Effort.giveWay();
+        Computing.giveWay();
         int last = NONE;
         for (long id : references) {
             int node = known.nodeOf(id, nodes);

@@ -1,5 +1,6 @@
 package io.culver.mailbox.order;
 
+import io.culver.model.Computing;
 import io.culver.runtime.schedule.Effort;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -61,7 +62,7 @@ final class ReferencesThreading {
     }
 
     private static boolean hasSubject(ThreadNode thread) {
-        Effort.giveWay();
+        Computing.giveWay();
         return subject(thread).length > 0;
     }
 

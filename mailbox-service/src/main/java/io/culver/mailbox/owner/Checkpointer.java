@@ -2,11 +2,11 @@ package io.culver.mailbox.owner;
 
 import io.culver.mailbox.codec.RetainedPast.SweepPosition;
 import io.culver.mailbox.store.Head;
-import io.culver.mailbox.work.Step;
 import io.culver.model.AccountId;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.runtime.Parallel;
+import io.culver.runtime.schedule.Step;
 import java.util.Optional;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -119,7 +119,7 @@ final class Checkpointer {
                 break;
             }
             wasDue = true;
-            Step.pause(0, () -> {}); // commands that wait go first
+            Step.requeue(); // commands that wait go first
         } while (!isClosing && !installer.sweepPosition().equals(before));
         return wasDue;
     }

@@ -1,13 +1,14 @@
 package io.culver.mailbox.owner;
 
 import io.culver.mailbox.limits.MemoryLimits;
-import io.culver.mailbox.limits.WorkLimits;
-import io.culver.mailbox.work.Step;
 import io.culver.model.AccountId;
 import io.culver.model.DataSize;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.runtime.memory.HeapShare;
+import io.culver.runtime.schedule.Job;
+import io.culver.runtime.schedule.Step;
+import io.culver.runtime.schedule.Workload;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -249,7 +250,8 @@ final class ResidentAccounts {
     /** Background work lets commands go first for a while, and then queues among them. */
     private void deferIfInBackground() {
         try {
-            long deferred = Step.isBackground() ? WorkLimits.BACKGROUND_DELAY.toNanos() : 0;
+            long deferred =
+                    Step.isOf(Job.Kind.BACKGROUND) ? Workload.BACKGROUND_DELAY.toNanos() : 0;
             while (deferred > 0 && (!hasTurn() || lock.hasWaiters(mayLoad))) {
                 deferred = mayLoadInBackground.awaitNanos(deferred);
             }

@@ -4,7 +4,7 @@ import io.culver.accounts.store.DirectorySlice;
 import io.culver.mailbox.owner.Pause;
 import io.culver.mailbox.peer.Peers;
 import io.culver.mailbox.peer.SweepShare;
-import io.culver.mailbox.work.Step;
+import io.culver.runtime.schedule.Step;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -64,7 +64,7 @@ public final class Pass {
      * ended.
      */
     public void pause(Duration time) {
-        Step.pause(0, () -> pause.forAbout(time));
+        Step.pause(() -> pause.forAbout(time));
     }
 
     /** Lets commands that wait go first. Throws as {@link #pause}. */

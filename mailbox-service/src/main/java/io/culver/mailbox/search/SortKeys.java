@@ -20,6 +20,7 @@ import io.culver.mailbox.store.MessageStore;
 import io.culver.mailbox.store.Store;
 import io.culver.mime.HeaderBlock;
 import io.culver.model.AccountId;
+import io.culver.model.Computing;
 import io.culver.model.DataSize;
 import io.culver.model.EmailId;
 import io.culver.model.MailException;
@@ -32,7 +33,6 @@ import io.culver.model.Progress;
 import io.culver.model.Span;
 import io.culver.model.UidValidity;
 import io.culver.runtime.memory.Heap;
-import io.culver.runtime.schedule.Effort;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -253,7 +253,7 @@ public final class SortKeys {
         }
 
         MessageKeys count(MessageKeys made) {
-            Effort.giveWay();
+            Computing.giveWay();
             octets += made.octets();
             if (octets > most) {
                 throw tooMany(octets / (done + 1) * total);

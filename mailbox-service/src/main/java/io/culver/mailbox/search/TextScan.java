@@ -11,7 +11,6 @@ import io.culver.mailbox.limits.TextSearchLimits;
 import io.culver.mailbox.store.BlobStore;
 import io.culver.mailbox.store.MetaPage;
 import io.culver.mailbox.store.Store;
-import io.culver.mailbox.work.Step;
 import io.culver.mime.ListedFields;
 import io.culver.mime.TextUse;
 import io.culver.mime.text.AttachedDocuments;
@@ -23,6 +22,7 @@ import io.culver.mime.text.TextFinder;
 import io.culver.mime.text.TextSink;
 import io.culver.mime.text.TextSpans;
 import io.culver.model.AccountId;
+import io.culver.model.Computing;
 import io.culver.model.DataSize;
 import io.culver.model.EmailId;
 import io.culver.model.MailError;
@@ -32,7 +32,7 @@ import io.culver.model.Octets;
 import io.culver.model.SearchCriteria;
 import io.culver.model.Span;
 import io.culver.model.time.Clocks;
-import io.culver.runtime.schedule.Effort;
+import io.culver.runtime.schedule.Step;
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
 import java.time.Clock;
@@ -291,7 +291,7 @@ public final class TextScan {
         }
 
         private void requireTime() {
-            Effort.giveWay();
+            Computing.giveWay();
             boolean isCancelled =
                     Thread.currentThread().isInterrupted() || isCallerGone.getAsBoolean();
             if (isCancelled || clock.instant().isAfter(end)) {

@@ -10,9 +10,9 @@ import io.culver.mailbox.store.ExpiryRows;
 import io.culver.mailbox.store.RetentionSettings;
 import io.culver.mailbox.store.SharedPositionRows;
 import io.culver.mailbox.store.UidlPages;
-import io.culver.mailbox.work.Step;
 import io.culver.model.AccountId;
 import io.culver.model.Cause;
+import io.culver.runtime.schedule.Step;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import org.slf4j.Logger;
@@ -77,7 +77,7 @@ public final class AccountRemoval {
     /** Has rounds continue the removals that were interrupted. */
     public void finishInterrupted() {
         BiConsumer<Deletion, AccountDeletion.Progress> work =
-                (found, claim) -> removeClaimed(found, claim, Step::giveWay);
+                (found, claim) -> removeClaimed(found, claim, Step::requeue);
         accounts.finishRemovalsBy(new AccountDeletion.Removal(this::isDue, work));
     }
 

@@ -1,11 +1,11 @@
 package io.culver.mailbox.watch;
 
 import io.culver.mailbox.limits.MailboxLimits;
-import io.culver.mailbox.work.Step;
 import io.culver.model.AccountId;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.runtime.Parallel;
+import io.culver.runtime.schedule.Step;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -67,7 +67,7 @@ final class CheckQueue {
     private void run(AccountId account, Runnable check) {
         try {
             check.run();
-            Step.giveWay();
+            Step.requeue();
         } catch (MailException e) {
             log.atDebug()
                     .addKeyValue("account", account)

@@ -4,9 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.culver.mailbox.limits.WorkLimits;
-import io.culver.mailbox.work.Job;
-import io.culver.mailbox.work.Workload;
 import io.culver.model.AccountId;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
@@ -16,6 +13,9 @@ import io.culver.proto.mailbox.v1.DeleteRequest;
 import io.culver.proto.mailbox.v1.DeleteResponse;
 import io.culver.proto.mailbox.v1.MailboxesGrpc;
 import io.culver.proto.server.Unary;
+import io.culver.runtime.schedule.Job;
+import io.culver.runtime.schedule.Scheduler;
+import io.culver.runtime.schedule.Workload;
 import io.grpc.ManagedChannel;
 import io.grpc.Server;
 import io.grpc.ServerInterceptors;
@@ -24,9 +24,7 @@ import io.grpc.StatusRuntimeException;
 import io.grpc.inprocess.InProcessChannelBuilder;
 import io.grpc.inprocess.InProcessServerBuilder;
 import io.grpc.stub.StreamObserver;
-import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ExecutorService;
@@ -42,7 +40,9 @@ import org.junit.jupiter.api.Timeout;
 /** A node whose places stay taken refuses calls before it does anything for them. */
 @Timeout(120)
 class OverloadTest {
-    private final Workload workload = new Workload(2, new SimpleMeterRegistry());
+    private static final int SLOTS = Workload.slots(Runtime.getRuntime().availableProcessors());
+
+    private final Workload workload = new Workload(Scheduler.OF_THIS_PROCESS);
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private final Semaphore gate = new Semaphore(0);
     private final AtomicInteger deletions = new AtomicInteger();
@@ -73,7 +73,7 @@ class OverloadTest {
 
     @AfterEach
     void end() {
-        gate.release(10 * WorkLimits.LEAST_SLOTS);
+        gate.release(10 * SLOTS);
         channel.shutdownNow();
         server.shutdownNow();
     }
@@ -101,12 +101,12 @@ class OverloadTest {
     @Test
     @Tag("slow")
     void refusesWithATimeToWaitAndServesAgainAfterwards() {
-        for (int i = 0; i < WorkLimits.LEAST_SLOTS; i++) {
+        for (int i = 0; i < SLOTS; i++) {
             var user = Optional.of(new AccountId(UUID.randomUUID()));
-            Job job = workload.accept(Job.Kind.COMMAND, user, Duration.ofHours(1));
+            Job job = workload.accept(Job.Kind.COMMAND, user, () -> false);
             threads.execute(() -> job.run(gate::acquireUninterruptibly));
         }
-        while (gate.getQueueLength() < WorkLimits.LEAST_SLOTS) {
+        while (gate.getQueueLength() < SLOTS) {
             assertFalse(Thread.interrupted());
             LockSupport.parkNanos(1_000_000);
         }
@@ -117,11 +117,11 @@ class OverloadTest {
 
         MailException refusal = GrpcErrors.refusal(failure).orElseThrow();
         assertEquals(MailError.UNAVAILABLE, refusal.error());
-        assertEquals(WorkLimits.QUEUE, refusal.retryAfter());
+        assertEquals(Workload.QUEUE, refusal.retryAfter());
         assertEquals(Status.Code.RESOURCE_EXHAUSTED, failure.getStatus().getCode());
         assertEquals(0, deletions.get());
 
-        gate.release(WorkLimits.LEAST_SLOTS);
+        gate.release(SLOTS);
         awaitOverload(false);
         delete();
         assertEquals(1, deletions.get());

@@ -6,14 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.accounts.store.DirectorySlice;
-import io.culver.mailbox.limits.WorkLimits;
 import io.culver.mailbox.owner.Pause;
 import io.culver.mailbox.peer.Peers;
-import io.culver.mailbox.work.Job;
-import io.culver.mailbox.work.Workload;
 import io.culver.model.AccountId;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
+import io.culver.runtime.schedule.Job;
+import io.culver.runtime.schedule.Scheduler;
+import io.culver.runtime.schedule.Workload;
 import io.micrometer.core.instrument.MockClock;
 import io.micrometer.core.instrument.simple.SimpleConfig;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -31,11 +31,12 @@ import org.junit.jupiter.api.Test;
 
 /** Rounds run on the test's thread, and their node stops after a number of pauses. */
 class RoundsTest {
+    private static final int SLOTS = Workload.slots(Runtime.getRuntime().availableProcessors());
     private static final Duration PERIOD = Duration.ofMinutes(5);
 
     private final MockClock clock = new MockClock();
     private final SimpleMeterRegistry meters = new SimpleMeterRegistry(SimpleConfig.DEFAULT, clock);
-    private final Workload workload = new Workload(1, meters);
+    private final Workload workload = new Workload(Scheduler.OF_THIS_PROCESS);
     private final List<Duration> pauses = new ArrayList<>();
     private final AtomicInteger passes = new AtomicInteger();
     private boolean isStopping;
@@ -93,7 +94,7 @@ class RoundsTest {
 
         assertEquals(4, passes.get());
         assertEquals(3, failures());
-        assertEquals(0, gauge("culver_work_running"));
+        assertEquals(0, workload.running());
     }
 
     @Test
@@ -135,13 +136,15 @@ class RoundsTest {
     @Test
     void onlyUrgentRoundsRunWhileCommandsHaveAllSlots() throws InterruptedException {
         var ended = new Semaphore(0);
-        for (int i = 0; i < WorkLimits.LEAST_SLOTS; i++) {
+        for (int i = 0; i < SLOTS; i++) {
             Job command =
                     workload.accept(
-                            Job.Kind.COMMAND, Optional.of(new AccountId(new UUID(0, i))), PERIOD);
+                            Job.Kind.COMMAND,
+                            Optional.of(new AccountId(new UUID(0, i))),
+                            () -> false);
             Thread.startVirtualThread(() -> command.run(ended::acquireUninterruptibly));
         }
-        eventually(() -> gauge("culver_work_running") == WorkLimits.LEAST_SLOTS);
+        eventually(() -> workload.running() == SLOTS);
         var hasRun = new AtomicBoolean();
         Round round = Round.every(PERIOD, "test", _ -> hasRun.set(true));
 
@@ -149,9 +152,9 @@ class RoundsTest {
         assertTrue(hasRun.getAndSet(false));
 
         Thread ordinary = stoppingAtPause(2).start(round);
-        eventually(() -> gauge("culver_work_waiting") == 1);
+        eventually(() -> workload.waiting() == 1);
         assertFalse(hasRun.get());
-        ended.release(WorkLimits.LEAST_SLOTS);
+        ended.release(SLOTS);
         ordinary.join();
         assertTrue(hasRun.get());
     }

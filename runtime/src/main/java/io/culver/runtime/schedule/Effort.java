@@ -1,198 +1,144 @@
 package io.culver.runtime.schedule;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.model.AccountId;
 import io.culver.model.Computing;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
+import io.culver.runtime.RequestContext;
+import io.culver.runtime.WritePermit;
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The computing of one request. Java never interrupts a virtual thread that computes, so loops over
- * users' input call {@link #giveWay}. On a thread that runs no request, the static methods do
- * nothing special. Confined to one thread.
+ * Measures what one thread computes for a request, and lets it give way after each slice. Virtual
+ * threads have no processor time, so it adds up the short gaps between the calls of {@link
+ * Computing#giveWay}. Outside a request, the static methods only run their argument.
  */
-public final class Effort {
-    /** For work that is in proportion to its response, or has bounds of its own. */
+public final class Effort implements RequestContext.Scheduled {
+    /** The bound of a read that is in proportion to its response, or has bounds of its own. */
     public static final Duration UNLIMITED = Duration.ofNanos(Long.MAX_VALUE);
 
-    /** A request gives way each time that it has computed for this long. Most end before that. */
+    /** A request that has computed for this time is long. Most commands end before that. */
     static final Duration SLICE = Duration.ofMillis(2);
 
-    /**
-     * Virtual threads have no processor time, so the time between two calls of {@link #giveWay}
-     * counts. Of a longer gap, the rest was probably a wait for the store or the client.
-     */
+    /** A longer gap was probably a wait for the client, the store or a core, and is not charged. */
     static final Duration GAP = Duration.ofMillis(1);
 
-    /** Of a sort, between two calls of {@link #giveWay}. */
+    /** Longer gaps may hide computing all the same, so this many of them end a slice, too. */
+    static final int GAPS = 8;
+
+    /** A request that has computed for less than this goes before older ones. */
+    static final Duration YOUNG = Duration.ofMillis(20);
+
+    private static final Duration HEAD_START = Duration.ofMillis(250);
+
+    /** If this many long requests of an account wait, its next ones get no free first slice. */
+    static final int CROWD = 16;
+
+    /** How many comparisons a sort makes before it gives way. */
     private static final int COMPARISONS = 1024;
 
-    private static final ScopedValue<Effort> CURRENT = ScopedValue.newInstance();
+    final Scheduler scheduler;
 
-    private final ProcessorShares shares;
+    /** The slots of this thread; null at front ends, and on threads that only help. */
+    @Nullable Step step;
+
     private final BooleanSupplier isClientGone;
-    private final Consumer<Runnable> pause;
-    private Object user = this;
-    private ProcessorShares.@Nullable Share share;
+    private Object user;
+    private @Nullable Share share;
 
-    /** Null unless the work changes nothing: how long the request may then compute. */
-    private @Nullable Duration read;
+    /** How long the request may compute while it only reads; null while it may change something. */
+    private @Nullable Duration readBound;
 
     private boolean hasBegun;
     private long lastCall;
     private long slice;
+    private int gaps;
     private long total;
 
-    /**
-     * Creates the effort of a request.
-     *
-     * @param pause runs a wait, for which it can release what others need
-     */
-    public Effort(ProcessorShares shares, BooleanSupplier isClientGone, Consumer<Runnable> pause) {
-        this.shares = shares;
+    Effort(Scheduler scheduler, Object user, BooleanSupplier isClientGone) {
+        this.scheduler = scheduler;
+        this.user = user;
         this.isClientGone = isClientGone;
-        this.pause = pause;
     }
 
-    /** For a request that holds nothing while it waits. */
+    /** Begins a request of a front end. It has a share of its own until {@link #chargeTo}. */
     public static Effort of(BooleanSupplier isClientGone) {
-        return new Effort(ProcessorShares.OF_THIS_PROCESS, isClientGone, Runnable::run);
+        return new Effort(Scheduler.OF_THIS_PROCESS, new Object(), isClientGone);
     }
 
-    /** Runs the request. */
+    static Optional<Effort> current() {
+        return RequestContext.current().effort().map(Effort.class::cast);
+    }
+
+    @Override
+    @CanIgnoreReturnValue
     public <T> T get(Supplier<T> work) {
-        shares.noteProgress();
+        scheduler.progress.increment();
         try {
-            return ScopedValue.where(CURRENT, this)
-                    .call(() -> Computing.scheduled(this::count, work));
+            return new RequestContext(WritePermit.current(), Optional.of(this)).get(work);
         } finally {
-            if (share != null) {
-                share.leave();
-                share = null;
-            }
+            leaveShare();
         }
     }
 
-    /** As {@link #get}. */
     public void run(Runnable work) {
-        var _ =
-                get(() -> {
-                    work.run();
-                    return true;
+        get(RequestContext.returningTrue(work));
+    }
+
+    @Override
+    public Effort fork() {
+        var forked = new Effort(scheduler, user, isClientGone);
+        forked.readBound = readBound;
+        forked.total = total;
+        return forked;
+    }
+
+    /** Names the user whose share this thread's request uses. */
+    public static void chargeTo(AccountId user) {
+        current()
+                .ifPresent(effort -> {
+                    effort.leaveShare();
+                    effort.user = user;
                 });
     }
 
-    /** The rest of this thread's request, for another thread. */
-    public static Runnable continued(Runnable work) {
-        if (!CURRENT.isBound()) {
-            return work;
+    Share share() {
+        if (share == null) {
+            share = scheduler.join(user);
         }
-        Effort first = CURRENT.get();
-        var next = new Effort(first.shares, first.isClientGone, first.pause);
-        next.user = first.user;
-        next.read = first.read;
-        return () -> next.run(work);
+        return share;
     }
 
-    /** Names the user whose share this request uses; until then, it has one of its own. */
-    public static void chargeTo(AccountId user) {
-        if (CURRENT.isBound()) {
-            Effort effort = CURRENT.get();
-            effort.user = user;
-            effort.shares.noteRequest(user);
+    private void leaveShare() {
+        if (share != null) {
+            scheduler.leave(user);
+            share = null;
         }
     }
 
     /**
-     * To be called before a request begins its work. Waits while many others of its user wait for
-     * their share, as each holds memory meanwhile.
+     * Runs work that changes nothing, so that it can end whenever it gives way: with {@code
+     * UNAVAILABLE} if the client has gone or the thread is interrupted, and with {@code LIMIT} if
+     * the request has computed for longer than {@code most}.
      */
-    public static void awaitTurn() {
-        if (CURRENT.isBound()) {
-            Effort effort = CURRENT.get();
-            effort.shares.admit(effort.user, effort.pause);
-        }
-    }
-
-    /**
-     * Runs work that changes nothing, so that it can end at any {@link #giveWay}: with {@code
-     * UNAVAILABLE} if the client has gone, and with {@code LIMIT} if the request has computed for
-     * longer than {@code most}.
-     */
+    @CanIgnoreReturnValue
     public static <T> T read(Duration most, Supplier<T> work) {
-        if (!CURRENT.isBound()) {
+        Effort effort = current().orElse(null);
+        if (effort == null) {
             return work.get();
         }
-        Effort effort = CURRENT.get();
-        Duration outer = effort.read;
-        effort.read = most;
+        Duration outer = effort.readBound;
+        effort.readBound = most;
         try {
             return work.get();
         } finally {
-            effort.read = outer;
-        }
-    }
-
-    /** As {@link #read(Duration, Supplier)}, with {@link #UNLIMITED}. */
-    public static void read(Runnable work) {
-        var _ =
-                read(
-                        UNLIMITED,
-                        () -> {
-                            work.run();
-                            return true;
-                        });
-    }
-
-    /**
-     * Lets other requests go first if this one has computed for long. Takes about 30 ns otherwise.
-     * To be called about every millisecond or more often, and without a lock that others need.
-     */
-    public static void giveWay() {
-        if (CURRENT.isBound()) {
-            CURRENT.get().count();
-        }
-    }
-
-    private void count() {
-        long now = shares.now();
-        slice += hasBegun ? Math.min(now - lastCall, GAP.toNanos()) : 0;
-        hasBegun = true;
-        lastCall = now;
-        if (slice >= SLICE.toNanos()) {
-            endSlice();
-        }
-    }
-
-    private void endSlice() {
-        long spent = slice;
-        total += spent;
-        slice = 0;
-        if (read != null) {
-            requireWanted(read);
-        }
-        if (share == null) {
-            share = shares.join(user);
-        }
-        long delay = share.delayAfter(spent);
-        pause.accept(() -> shares.pause(delay));
-        lastCall = shares.now();
-    }
-
-    private void requireWanted(Duration most) {
-        if (isClientGone.getAsBoolean()) {
-            throw new MailException(MailError.UNAVAILABLE, "The client has gone");
-        }
-        if (total > most.toNanos()) {
-            throw new MailException(
-                    MailError.LIMIT,
-                    "The request needs more than %s seconds of computing: split it"
-                            .formatted(most.toSeconds()));
+            effort.readBound = outer;
         }
     }
 
@@ -201,9 +147,70 @@ public final class Effort {
         var comparisons = new int[1];
         return (one, other) -> {
             if (++comparisons[0] % COMPARISONS == 0) {
-                giveWay();
+                Computing.giveWay();
             }
             return order.compare(one, other);
         };
+    }
+
+    boolean isLong() {
+        return total >= SLICE.toNanos();
+    }
+
+    /** The time since the last call was a wait, which is no computing however short it was. */
+    void skipWait() {
+        lastCall = scheduler.now();
+    }
+
+    @Override
+    public void count() {
+        long gap = scheduler.now() - lastCall;
+        lastCall += gap;
+        boolean isDue;
+        if (!hasBegun) {
+            hasBegun = true;
+            isDue = scheduler.find(user).filter(it -> it.waitingForCore.get() >= CROWD).isPresent();
+        } else if (gap > GAP.toNanos()) {
+            isDue = isLong() || ++gaps >= GAPS;
+        } else {
+            slice += gap;
+            isDue = slice >= SLICE.toNanos();
+        }
+        if (isDue) {
+            endSlice();
+        }
+    }
+
+    private void endSlice() {
+        scheduler.progress.increment();
+        share().charge(slice);
+        total += slice;
+        slice = 0;
+        gaps = 0;
+        if (readBound != null) {
+            requireWanted(readBound);
+        }
+        if (scheduler.isCoreWanted.getAsBoolean()) {
+            Step.elsewhere(RequestContext.returningTrue(this::awaitCore));
+        }
+    }
+
+    private void awaitCore() {
+        int counted = isLong() ? 1 : 0;
+        share().waitingForCore.addAndGet(counted);
+        scheduler.awaitCore(share().debt() + (total < YOUNG.toNanos() ? 0 : HEAD_START.toNanos()));
+        share().waitingForCore.addAndGet(-counted);
+    }
+
+    private void requireWanted(Duration most) {
+        if (isClientGone.getAsBoolean() || Thread.currentThread().isInterrupted()) {
+            throw new MailException(MailError.UNAVAILABLE, "The client has gone");
+        }
+        if (total > most.toNanos()) {
+            throw new MailException(
+                    MailError.LIMIT,
+                    "The request needs more than %s seconds of computing: split it"
+                            .formatted(most.toSeconds()));
+        }
     }
 }

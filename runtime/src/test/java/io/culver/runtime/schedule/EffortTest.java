@@ -1,146 +1,187 @@
 package io.culver.runtime.schedule;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.model.AccountId;
+import io.culver.model.Computing;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
+import io.culver.runtime.Parallel;
+import io.culver.runtime.RequestContext;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
-import java.util.function.Supplier;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** On two cores, with a clock that only the work advances. */
+/** When a request gives way, and what it is charged. Only the work advances the clock. */
 class EffortTest {
-    private static final AccountId GREEDY = new AccountId(new UUID(0, 1));
-    private static final AccountId OTHER = new AccountId(new UUID(0, 2));
-    private static final long LEAST = ProcessorShares.LEAST_PAUSE.toNanos();
+    private static final AccountId ADA = new AccountId(new UUID(0, 1));
+    private static final AccountId BOB = new AccountId(new UUID(0, 2));
+    private static final Duration SECOND = Duration.ofSeconds(1);
 
-    private final List<Long> pauses = new ArrayList<>();
-    private long now;
-    private boolean isGone;
-    private final ProcessorShares shares = new ProcessorShares(2, () -> now, this::pause);
+    private final AtomicLong now = new AtomicLong();
+    private final AtomicInteger pauses = new AtomicInteger();
+    private volatile boolean isCoreWanted = true;
+    private volatile boolean isGone;
+    private final Scheduler scheduler = new Scheduler(2, now::get, () -> isCoreWanted, this::pause);
 
-    private void pause(long nanos) {
-        pauses.add(nanos);
-        now += nanos;
+    private void pause() {
+        pauses.incrementAndGet();
+        now.addAndGet(Effort.GAP.toNanos() / 2);
     }
 
     private void request(AccountId user, Runnable work) {
-        new Effort(shares, () -> isGone, Runnable::run)
-                .run(() -> {
-                    Effort.chargeTo(user);
-                    Effort.awaitTurn();
-                    work.run();
-                });
+        new Effort(scheduler, user, () -> isGone).run(work);
+    }
+
+    private void read(Duration most, Runnable work) {
+        request(ADA, () -> Effort.read(most, RequestContext.returningTrue(work)));
     }
 
     private void compute(Duration time) {
-        Effort.giveWay();
+        Computing.giveWay();
         for (long step = 0; step < time.toMillis() * 10; step++) {
-            now += 100_000;
-            Effort.giveWay();
+            now.addAndGet(100_000);
+            Computing.giveWay();
         }
     }
 
-    /** Runs the work as a second long request of the greedy user. */
-    private void besideALongRequest(Runnable work) {
-        request(OTHER, () -> {});
+    private void waitForClient(int times) {
+        Computing.giveWay();
+        for (int i = 0; i < times; i++) {
+            now.addAndGet(Effort.GAP.toNanos() + 1);
+            Computing.giveWay();
+        }
+    }
+
+    private static Duration debt() {
+        return Duration.ofNanos(Effort.current().orElseThrow().share().debt());
+    }
+
+    @Test
+    void aShortRequestNeverGivesWay() {
         request(
-                GREEDY,
+                ADA,
                 () -> {
-                    compute(Effort.SLICE);
-                    request(GREEDY, work);
+                    compute(Effort.SLICE.minusMillis(1));
+                    waitForClient(Effort.GAPS - 1);
+                });
+
+        assertEquals(0, pauses.get());
+    }
+
+    @Test
+    void aLongRequestGivesWayAfterEachSliceAndItsPausesAreNoComputing() {
+        request(ADA, () -> compute(Effort.SLICE.multipliedBy(30)));
+
+        assertEquals(30, pauses.get());
+        assertEquals(Effort.GAP.multipliedBy(15), scheduler.delayed());
+    }
+
+    @Test
+    void aDesktopIsNotSlowedByItsUsersSlowPhoneAndALightNeighbour() {
+        isCoreWanted = false;
+        Runnable desktop =
+                () -> {
+                    request(BOB, () -> {});
+                    compute(SECOND);
+                };
+
+        request(
+                ADA,
+                () -> {
+                    compute(SECOND);
+                    waitForClient(100);
+                    request(ADA, desktop);
+                });
+
+        assertEquals(0, pauses.get());
+    }
+
+    @Test
+    void waitsAreNotChargedButManyOfThemEndASlice() {
+        read(
+                Effort.SLICE,
+                () -> {
+                    waitForClient(1000 * Effort.GAPS);
+                    assertEquals(Duration.ZERO, debt());
+                });
+
+        assertEquals(1000, pauses.get());
+    }
+
+    @Test
+    void anAccountEarnsAnEighthOfTheCoresAndItsDebtIsBounded() {
+        isCoreWanted = false;
+        request(
+                ADA,
+                () -> {
+                    compute(Share.BURST);
+                    assertEquals(Duration.ZERO, debt());
+                    compute(Share.BURST);
+                    assertEquals(200, (double) debt().toMillis(), 10);
+                    compute(SECOND.multipliedBy(10));
+                    now.addAndGet(Share.LONGEST_DEBT.plusMillis(10).toNanos());
+                    assertEquals(Duration.ZERO, debt());
                 });
     }
 
     @Test
-    void aShortRequestNeverWaits() {
-        request(GREEDY, () -> compute(Effort.SLICE.minusMillis(1)));
-
-        assertEquals(List.of(), pauses);
-    }
-
-    @Test
-    void aLongRequestGivesWayButIsNotSlowedWhileItIsTheOnlyOneOfItsUser() {
-        request(OTHER, () -> {});
-        request(GREEDY, () -> compute(Effort.SLICE.multipliedBy(3)));
-
-        assertEquals(List.of(LEAST, LEAST, LEAST), pauses);
-    }
-
-    @Test
-    void waitsForTheStoreHardlyCount() {
+    void threadsThatHelpGiveWayOnTheBudgetOfTheirUser() {
         request(
-                GREEDY,
+                ADA,
                 () -> {
-                    Effort.giveWay();
-                    now += Duration.ofHours(1).toNanos();
-                    Effort.giveWay();
+                    assertEquals(Duration.ZERO, debt());
+                    Parallel.forEach(1, List.of(SECOND), this::compute);
+                    assertTrue(debt().isPositive());
                 });
 
-        assertEquals(List.of(), pauses);
-    }
-
-    @Test
-    void severalLongRequestsGetAnEighthOfTheCoresWhileOthersAreActive() {
-        besideALongRequest(() -> compute(Duration.ofMillis(200)));
-
-        assertEquals(800, now / 1e6, 20);
-    }
-
-    @Test
-    void theyGetAllOnceNobodyElseIsActive() {
-        besideALongRequest(() -> {
-            now += ProcessorShares.OTHERS_ACTIVE.toNanos();
-            compute(Duration.ofMillis(200));
-        });
-
-        assertEquals(Duration.ZERO, shares.delayed());
-    }
-
-    @Test
-    void aFurtherRequestDoesNotBeginBehindManySlicesOfItsUser() {
-        List<ProcessorShares.Share> running =
-                Stream.generate(() -> shares.join(GREEDY)).limit(10).toList();
-        request(OTHER, () -> {});
-        running.forEach(it -> {
-            var _ = it.delayAfter(Effort.SLICE.toNanos());
-        });
-
-        request(OTHER, () -> assertEquals(List.of(), pauses));
-        request(GREEDY, () -> assertNotEquals(List.of(), pauses));
+        assertEquals(SECOND.dividedBy(Effort.SLICE), pauses.get());
     }
 
     @Test
     void aReadEndsWithItsClientAndAChangeDoesNot() {
         isGone = true;
-        request(GREEDY, () -> compute(Duration.ofSeconds(1)));
+        request(ADA, () -> compute(SECOND));
 
-        MailException ended =
-                assertThrows(
-                        MailException.class,
-                        () -> request(GREEDY, () -> Effort.read(() -> compute(Effort.SLICE))));
+        assertEndsAsUnavailable(() -> compute(SECOND));
+    }
+
+    @Test
+    void threadsThatHelpAReadEndWithItsClient() {
+        isGone = true;
+
+        assertEndsAsUnavailable(() -> Parallel.forEach(1, List.of(SECOND), this::compute));
+        assertEndsAsUnavailable(() ->
+                Stream.of(RequestContext.returningTrue(() -> compute(SECOND)))
+                        .gather(Parallel.mapping(1, it -> it.get()))
+                        .forEach(it -> assertTrue(it)));
+    }
+
+    @Test
+    void aReadEndsWhenItsThreadIsInterrupted() {
+        Thread.currentThread().interrupt();
+
+        assertEndsAsUnavailable(() -> compute(SECOND));
+        assertTrue(Thread.interrupted());
+    }
+
+    private void assertEndsAsUnavailable(Runnable work) {
+        var ended = assertThrows(MailException.class, () -> read(Effort.UNLIMITED, work));
         assertEquals(MailError.UNAVAILABLE, ended.error());
     }
 
     @Test
     void aReadIsRefusedAtItsBound() {
-        Supplier<Boolean> work =
-                () -> {
-                    compute(Duration.ofSeconds(6));
-                    return true;
-                };
+        Runnable work = () -> compute(Duration.ofSeconds(6));
 
-        MailException refusal =
-                assertThrows(
-                        MailException.class,
-                        () -> request(GREEDY, () -> Effort.read(Duration.ofSeconds(5), work)));
+        var refusal = assertThrows(MailException.class, () -> read(Duration.ofSeconds(5), work));
+
         assertEquals(
                 "The request needs more than 5 seconds of computing: split it",
                 refusal.getMessage());

@@ -5,7 +5,7 @@ import io.culver.proto.routing.Introduction;
 import io.culver.proto.routing.Nodes;
 import io.culver.proto.trust.ProcessRole;
 import io.culver.runtime.probe.SlowCalls;
-import io.culver.runtime.schedule.ProcessorShares;
+import io.culver.runtime.schedule.Scheduler;
 import io.culver.standalone.config.Role;
 import io.culver.standalone.config.Settings;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -48,7 +48,7 @@ final class ProcessParts {
         this.management = new Management(settings);
         closers.add(new LogMetrics(meters));
         ShareMetrics.register(
-                closers.add(new SpareCarriers(ProcessorShares.OF_THIS_PROCESS::progress)), meters);
+                closers.add(new SpareCarriers(Scheduler.OF_THIS_PROCESS::progress)), meters);
     }
 
     Settings settings() {

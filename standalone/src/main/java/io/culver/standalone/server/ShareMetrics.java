@@ -1,7 +1,7 @@
 package io.culver.standalone.server;
 
 import io.culver.runtime.memory.TransferMemory;
-import io.culver.runtime.schedule.ProcessorShares;
+import io.culver.runtime.schedule.Scheduler;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -20,7 +20,7 @@ final class ShareMetrics {
                 .register(meters);
         FunctionCounter.builder(
                         "culver_computing_delay_seconds_total",
-                        ProcessorShares.OF_THIS_PROCESS,
+                        Scheduler.OF_THIS_PROCESS,
                         it -> it.delayed().toMillis() / 1000.0)
                 .register(meters);
         Gauge.builder("culver_spare_carriers", carriers, SpareCarriers::added).register(meters);

@@ -1,6 +1,6 @@
 package io.culver.standalone.server;
 
-import java.lang.management.ManagementFactory;
+import io.culver.runtime.schedule.Scheduler;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
@@ -17,15 +17,14 @@ final class SpareCarriers implements AutoCloseable {
 
     private static final Duration IDLE_CHECK = Duration.ofMillis(50);
 
-    /** After this time without a stall, one is taken back. */
+    /** After this time without a stall, one is taken back, or long requests would keep it busy. */
     private static final Duration KEPT = Duration.ofSeconds(1);
 
     /** Two users with all their requests of JMAP, and as many again. */
     private static final int MOST = 32;
 
     /** Servers of one JVM share its scheduler. */
-    private static final VirtualThreadSchedulerMXBean SCHEDULER =
-            ManagementFactory.getPlatformMXBean(VirtualThreadSchedulerMXBean.class);
+    private static final VirtualThreadSchedulerMXBean SCHEDULER = Scheduler.CARRIERS;
 
     private static final int USUAL = SCHEDULER.getParallelism();
 
@@ -63,9 +62,7 @@ final class SpareCarriers implements AutoCloseable {
             if (stalledChecks >= 2 && added < MOST) {
                 change(1);
                 lastChange = System.nanoTime();
-            } else if (!areAllTaken
-                    && added > 0
-                    && System.nanoTime() - lastChange > KEPT.toNanos()) {
+            } else if (added > 0 && System.nanoTime() - lastChange > KEPT.toNanos()) {
                 change(-1);
                 lastChange = System.nanoTime();
             }

@@ -6,6 +6,7 @@ import io.culver.imap.limits.ClientLimit;
 import io.culver.mailbox.limits.MailboxLimit;
 import io.culver.model.login.LoginAlarm;
 import io.culver.proto.trust.MethodCallers;
+import io.culver.runtime.schedule.WorkLimit;
 import io.culver.search.limits.SearchLimits;
 import io.culver.standalone.config.Role;
 import io.culver.storage.StorageLimit;
@@ -76,6 +77,7 @@ final class ZeroCounters {
         each("culver_limit_hits_total", "limit", AccountLimit.values());
         each("culver_limit_hits_total", "limit", StorageLimit.values());
         each("culver_limit_hits_total", "limit", MailboxLimit.values());
+        each("culver_limit_hits_total", "limit", WorkLimit.values());
         each("culver_pushes_total", "outcome", "sent", "refused", "dropped");
         each("culver_submissions_total", "outcome", "sent", "refused", "failed");
         refusedCalls();

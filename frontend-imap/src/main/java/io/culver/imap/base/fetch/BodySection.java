@@ -7,11 +7,11 @@ import io.culver.imap.wire.ResponseWriter;
 import io.culver.mime.HeaderFieldsFilter;
 import io.culver.mime.ListedFields;
 import io.culver.model.BodyPart;
+import io.culver.model.Computing;
 import io.culver.model.MessageRow;
 import io.culver.model.MetaPart;
 import io.culver.model.Octets;
 import io.culver.model.Span;
-import io.culver.runtime.schedule.Effort;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -189,7 +189,7 @@ record BodySection(
     }
 
     static void write(OutputStream out, byte[] piece) {
-        Effort.giveWay();
+        Computing.giveWay();
         try {
             out.write(piece);
         } catch (IOException e) {

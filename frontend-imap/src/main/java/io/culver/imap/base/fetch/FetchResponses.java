@@ -9,6 +9,7 @@ import io.culver.imap.protocol.State;
 import io.culver.imap.store.EarlyContents;
 import io.culver.imap.store.OpenMailbox;
 import io.culver.imap.wire.ResponseWriter;
+import io.culver.model.Computing;
 import io.culver.model.EmailId;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
@@ -21,7 +22,6 @@ import io.culver.model.PartialMeta;
 import io.culver.model.Rights;
 import io.culver.model.Span;
 import io.culver.model.UidSet;
-import io.culver.runtime.schedule.Effort;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.Iterator;
@@ -311,7 +311,7 @@ final class FetchResponses {
                 response.space();
             }
             isFirst = false;
-            Effort.giveWay();
+            Computing.giveWay();
             cached.write(i, message, response);
         }
         if (newlySeen.contains(message.row().uid())) {

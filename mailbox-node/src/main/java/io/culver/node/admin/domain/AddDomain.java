@@ -3,7 +3,6 @@ package io.culver.node.admin.domain;
 import io.culver.accounts.hosting.HostedDomains;
 import io.culver.accounts.hosting.ledger.DomainSettings;
 import io.culver.accounts.hosting.ledger.Ledger;
-import io.culver.mailbox.work.Step;
 import io.culver.model.DomainName;
 import io.culver.node.admin.account.QuotaAmount;
 import io.culver.node.frame.api.Argument;
@@ -13,6 +12,7 @@ import io.culver.node.frame.api.Operation;
 import io.culver.node.frame.api.Output;
 import io.culver.node.frame.api.Right;
 import io.culver.node.frame.api.Warns;
+import io.culver.runtime.schedule.Step;
 import java.util.List;
 import java.util.Optional;
 
@@ -86,7 +86,7 @@ public record AddDomain(
                                         settings,
                                         () -> {
                                             on.task().keep(new Done());
-                                            Step.giveWay();
+                                            Step.requeue();
                                         }));
         return Domain.of(domain, added, on);
     }

@@ -6,9 +6,9 @@ import io.culver.accounts.store.DirectorySlice;
 import io.culver.mailbox.store.AccountRows;
 import io.culver.mailbox.store.DataKey;
 import io.culver.mailbox.store.encryption.KeyRows;
-import io.culver.mailbox.work.Step;
 import io.culver.model.AccountId;
 import io.culver.runtime.Parallel;
+import io.culver.runtime.schedule.Step;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -57,7 +57,7 @@ record Walks(AccountDirectory directory, KeyRows rows) {
         for (int index = 0; index < DirectorySlice.COUNT; index += SLICES_IN_BATCH) {
             var last = new DirectorySlice(index + SLICES_IN_BATCH - 1);
             List<Runnable> steps = conversion.ofRegistry(new DirectorySlice(index), last);
-            Step.pause(0, () -> Parallel.forEach(AT_ONCE, steps, Runnable::run));
+            Step.pause(() -> Parallel.forEach(AT_ONCE, steps, Runnable::run));
             afterBatch.run();
         }
         conversion.end();
@@ -83,7 +83,7 @@ record Walks(AccountDirectory directory, KeyRows rows) {
     /** Lets users' commands go first. */
     static <T, R> List<R> map(Collection<T> values, Function<T, R> step) {
         List<R> results = new ArrayList<>();
-        Step.pause(0, () -> results.addAll(Parallel.map(AT_ONCE, values, step)));
+        Step.pause(() -> results.addAll(Parallel.map(AT_ONCE, values, step)));
         return results;
     }
 }

@@ -8,12 +8,12 @@ import io.culver.mailbox.owner.AccountOwner;
 import io.culver.mailbox.owner.AccountOwners;
 import io.culver.mailbox.store.ExpiryRows;
 import io.culver.mailbox.store.ExpirySetting;
-import io.culver.mailbox.work.Step;
 import io.culver.model.AccountId;
 import io.culver.model.Attempt;
 import io.culver.model.ModSeq;
 import io.culver.model.OpId;
 import io.culver.model.time.Clocks;
+import io.culver.runtime.schedule.Step;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Clock;
 import java.time.Duration;
@@ -146,7 +146,7 @@ public final class MailExpiry {
             if (some < ExpiryLimits.MESSAGES_AT_ONCE) {
                 return all;
             }
-            Step.giveWay();
+            Step.requeue();
         }
     }
 }

@@ -4,7 +4,6 @@ import io.culver.accounts.directory.Accounts;
 import io.culver.accounts.store.DirectoryEntry;
 import io.culver.mailbox.limits.MailboxLimits;
 import io.culver.mailbox.owner.AccountOwners;
-import io.culver.mailbox.work.Step;
 import io.culver.model.AccountId;
 import io.culver.model.Cause;
 import io.culver.model.MailError;
@@ -14,6 +13,7 @@ import io.culver.node.frame.access.Administrators;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Caller;
 import io.culver.runtime.Parallel;
+import io.culver.runtime.schedule.Step;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -128,11 +128,8 @@ final class AccountFilter implements AccountWalk.Filter {
             List<DirectoryEntry> entries, Function<AccountId, T> read) {
         Map<AccountId, T> all = new HashMap<>();
         Function<DirectoryEntry, Map<AccountId, T>> step = it -> tryReading(it.account(), read);
-        Step.pause(
-                0,
-                () ->
-                        Parallel.map(MailboxLimits.QUOTAS_AT_ONCE, entries, step)
-                                .forEach(all::putAll));
+        Step.pause(() ->
+                Parallel.map(MailboxLimits.QUOTAS_AT_ONCE, entries, step).forEach(all::putAll));
         return all;
     }
 

@@ -3,7 +3,6 @@ package io.culver.node.admin.listing;
 import io.culver.accounts.directory.LoginsByAccountId;
 import io.culver.accounts.store.Registry;
 import io.culver.mailbox.store.CoreSections;
-import io.culver.mailbox.work.Step;
 import io.culver.model.AccountId;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
@@ -16,6 +15,7 @@ import io.culver.node.frame.api.Operation;
 import io.culver.node.frame.api.OperationType;
 import io.culver.node.frame.api.Table;
 import io.culver.runtime.Parallel;
+import io.culver.runtime.schedule.Step;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -83,7 +83,7 @@ public final class AccountIds {
             return given;
         }
         if (marks.findIfSound(RECORDED).isEmpty()) {
-            Step.pause(0, this::awaitRecording);
+            Step.pause(this::awaitRecording);
         }
         return names.find(new AccountId(UUID.fromString(id.group(1))))
                 .map(PastNames::current)

@@ -3,7 +3,6 @@ package io.culver.node.feature.standby;
 import io.culver.accounts.store.Deletion;
 import io.culver.accounts.store.DirectoryEntry;
 import io.culver.accounts.store.DirectorySlice;
-import io.culver.mailbox.work.Step;
 import io.culver.model.LoginName;
 import io.culver.node.feature.standby.link.SiteLimits;
 import io.culver.node.frame.api.Call;
@@ -13,6 +12,7 @@ import io.culver.node.frame.walk.job.AccountJob;
 import io.culver.node.frame.walk.job.JobOrder;
 import io.culver.node.frame.walk.job.News;
 import io.culver.runtime.Parallel;
+import io.culver.runtime.schedule.Step;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -83,7 +83,6 @@ public final class RestoreWalk implements WalkListener {
             List<Optional<String>> outcomes = new ArrayList<>();
             // The jobs need the slots.
             Step.pause(
-                    0,
                     () -> outcomes.addAll(Parallel.map(SiteLimits.AT_ONCE, some, this::undelete)));
             for (Optional<String> failure : outcomes) {
                 undeleted += failure.isEmpty() ? 1 : 0;

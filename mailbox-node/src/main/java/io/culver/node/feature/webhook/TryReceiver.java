@@ -1,6 +1,5 @@
 package io.culver.node.feature.webhook;
 
-import io.culver.mailbox.work.Step;
 import io.culver.model.DomainName;
 import io.culver.node.feature.webhook.domain.EventReceiver;
 import io.culver.node.feature.webhook.feed.EventCaller;
@@ -11,6 +10,7 @@ import io.culver.node.frame.api.Description;
 import io.culver.node.frame.api.Operation;
 import io.culver.node.frame.api.Output;
 import io.culver.node.frame.api.Right;
+import io.culver.runtime.schedule.Step;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -37,7 +37,7 @@ public record TryReceiver(
     public Tried run(Call<WebhookTopic> on) {
         EventReceiver receiver = on.topic().receivers().requireCalled(name.in(domain));
         List<EventCaller.Refusal> refusals = new ArrayList<>();
-        Step.pause(0, () -> on.topic().webhooks().test(receiver).ifPresent(refusals::add));
+        Step.pause(() -> on.topic().webhooks().test(receiver).ifPresent(refusals::add));
         return new Tried(
                 refusals.isEmpty(), refusals.stream().findAny().map(EventCaller.Refusal::reason));
     }

@@ -1,6 +1,5 @@
 package io.culver.node.frame.task;
 
-import io.culver.mailbox.work.Step;
 import io.culver.model.Cause;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
@@ -11,6 +10,7 @@ import io.culver.node.frame.api.Operation;
 import io.culver.node.frame.api.RawJson;
 import io.culver.node.frame.api.RecordJson;
 import io.culver.runtime.WritePermit;
+import io.culver.runtime.schedule.Step;
 import io.grpc.Context;
 import java.time.Duration;
 import java.util.List;
@@ -199,7 +199,7 @@ final class Run implements Continuation {
 
     private void report(Record progress) {
         latest = progress;
-        Step.giveWay();
+        Step.requeue();
         requireRunning();
     }
 

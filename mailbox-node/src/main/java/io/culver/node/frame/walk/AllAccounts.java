@@ -1,10 +1,10 @@
 package io.culver.node.frame.walk;
 
 import io.culver.accounts.store.AccountDirectory;
-import io.culver.mailbox.work.Step;
 import io.culver.model.MailException;
 import io.culver.node.frame.walk.job.AccountJob;
 import io.culver.node.frame.walk.job.JobOrder;
+import io.culver.runtime.schedule.Step;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -16,18 +16,16 @@ public record AllAccounts(AccountDirectory directory, NodeJobs jobs) {
      * the listener accepts a missing key.
      */
     public void walk(AccountJob job, String argument, WalkPosition from, WalkListener listener) {
-        Step.pause(
-                0,
-                () -> { // the jobs need the slots
-                    try (var lanes = new Lanes(jobs, job)) {
-                        DirectoryOrder.forEach(
-                                directory,
-                                from,
-                                WalkLimits.SORTED,
-                                it -> add(lanes, it, argument, listener));
-                        lanes.finish();
-                    }
-                });
+        Step.pause(() -> { // the jobs need the slots
+            try (var lanes = new Lanes(jobs, job)) {
+                DirectoryOrder.forEach(
+                        directory,
+                        from,
+                        WalkLimits.SORTED,
+                        it -> add(lanes, it, argument, listener));
+                lanes.finish();
+            }
+        });
     }
 
     /**
@@ -44,23 +42,15 @@ public record AllAccounts(AccountDirectory directory, NodeJobs jobs) {
             SliceRange.Listener listener) {
         List<SliceRange> ranges =
                 SliceRange.divide(from, WalkLimits.RANGES_PER_NODE * jobs.nodeCount());
-        Step.pause(
-                0,
-                () -> {
-                    try (var lanes = new Lanes(jobs, job)) {
-                        for (SliceRange range : ranges) {
-                            var order =
-                                    new JobOrder(
-                                            range.id(), Optional.empty(), argument.apply(range));
-                            lanes.add(
-                                    order,
-                                    listener::news,
-                                    _ -> listener.ended(range),
-                                    AllAccounts::fail);
-                        }
-                        lanes.finish();
-                    }
-                });
+        Step.pause(() -> {
+            try (var lanes = new Lanes(jobs, job)) {
+                for (SliceRange range : ranges) {
+                    var order = new JobOrder(range.id(), Optional.empty(), argument.apply(range));
+                    lanes.add(order, listener::news, _ -> listener.ended(range), AllAccounts::fail);
+                }
+                lanes.finish();
+            }
+        });
     }
 
     private static void add(

@@ -1,7 +1,6 @@
 package io.culver.node.frame.walk;
 
 import io.culver.mailbox.NodeEnvironment;
-import io.culver.mailbox.work.Step;
 import io.culver.model.AccountId;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
@@ -10,6 +9,7 @@ import io.culver.node.frame.walk.job.AccountJob;
 import io.culver.node.frame.walk.job.JobOrder;
 import io.culver.node.frame.walk.job.News;
 import io.culver.proto.routing.Nodes;
+import io.culver.runtime.schedule.Step;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
@@ -115,10 +115,8 @@ public final class NodeJobs {
 
     private void runHere(AccountJob job, JobOrder order, Consumer<News> out) {
         Executor turn =
-                job.kind() == AccountJob.Kind.STORE
-                        ? node.background()
-                        : work -> Step.pause(0, work);
-        turn.execute(() -> job.run(order, it -> Step.pause(0, () -> out.accept(it))));
+                job.kind() == AccountJob.Kind.STORE ? node.background() : work -> Step.pause(work);
+        turn.execute(() -> job.run(order, it -> Step.pause(() -> out.accept(it))));
         node.meters().counter("culver_account_jobs_total", "kind", job.name()).increment();
     }
 }

@@ -2,10 +2,10 @@ package io.culver.node.feature.bucket.move;
 
 import io.culver.mailbox.limits.ObjectLimits;
 import io.culver.mailbox.owner.Pause;
-import io.culver.mailbox.work.Step;
 import io.culver.model.DataSize;
 import io.culver.model.time.Clocks;
 import io.culver.runtime.TokenBucket;
+import io.culver.runtime.schedule.Step;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.concurrent.CancellationException;
@@ -35,7 +35,7 @@ final class Pace {
         // A chunk waits only for the earlier ones, so its own time passes while it is handled.
         Duration wait = rate.timeUntil(0);
         rate.take(Math.max(octets, ObjectLimits.PACED_OCTETS));
-        Step.pause(0, () -> pause.forAbout(wait.compareTo(LEAST_PAUSE) < 0 ? Duration.ZERO : wait));
+        Step.pause(() -> pause.forAbout(wait.compareTo(LEAST_PAUSE) < 0 ? Duration.ZERO : wait));
     }
 
     /** Runs work that has a parcel in memory. */

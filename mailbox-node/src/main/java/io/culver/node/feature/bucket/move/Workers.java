@@ -1,10 +1,10 @@
 package io.culver.node.feature.bucket.move;
 
-import io.culver.mailbox.work.Step;
 import io.culver.model.AccountId;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.runtime.Parallel;
+import io.culver.runtime.schedule.Step;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;

@@ -1,7 +1,6 @@
 package io.culver.node.feature.bucket.read;
 
 import io.culver.mailbox.limits.ObjectLimits;
-import io.culver.mailbox.work.Step;
 import io.culver.model.MailException;
 import io.culver.model.Neighbour;
 import io.culver.model.Octets;
@@ -9,6 +8,7 @@ import io.culver.node.feature.bucket.access.BucketWatch;
 import io.culver.node.feature.bucket.domain.Extent;
 import io.culver.runtime.Race;
 import io.culver.runtime.probe.SecondRequests;
+import io.culver.runtime.schedule.Step;
 import io.culver.storage.bucket.Bucket;
 import io.culver.storage.bucket.BucketException;
 import io.culver.storage.bucket.BucketFault;

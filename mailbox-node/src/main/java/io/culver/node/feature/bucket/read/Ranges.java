@@ -2,11 +2,11 @@ package io.culver.node.feature.bucket.read;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.mailbox.limits.ObjectLimits;
-import io.culver.mailbox.work.Step;
 import io.culver.model.Octets;
 import io.culver.model.time.Clocks;
 import io.culver.node.feature.bucket.domain.Extent;
 import io.culver.runtime.Parallel;
+import io.culver.runtime.schedule.Step;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -2,7 +2,6 @@ package io.culver.node.feature.standby.follower;
 
 import io.culver.mailbox.codec.EntryCodec;
 import io.culver.mailbox.owner.ShippedLog;
-import io.culver.mailbox.work.Step;
 import io.culver.model.AccountId;
 import io.culver.model.EntryId;
 import io.culver.model.LoginName;
@@ -21,6 +20,7 @@ import io.culver.node.frame.walk.WalkPosition;
 import io.culver.node.frame.walk.job.AccountJob;
 import io.culver.node.frame.walk.job.JobOrder;
 import io.culver.node.frame.walk.job.News;
+import io.culver.runtime.schedule.Step;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Consumer;

@@ -3,7 +3,6 @@ package io.culver.node.feature.standby.follower;
 import io.culver.mailbox.owner.AccountOwners;
 import io.culver.mailbox.owner.Pause;
 import io.culver.mailbox.store.Store;
-import io.culver.mailbox.work.Step;
 import io.culver.model.MailException;
 import io.culver.model.Release;
 import io.culver.model.Secret;
@@ -19,6 +18,7 @@ import io.culver.node.feature.standby.store.SiteRecords;
 import io.culver.node.feature.standby.store.SiteRows;
 import io.culver.node.feature.standby.store.SiteStore;
 import io.culver.node.frame.api.TextForms;
+import io.culver.runtime.schedule.Step;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -101,7 +101,7 @@ public final class StandbyNode {
 
     /** Throws {@link CancellationException} when the node stops. */
     public void pause(Duration time) {
-        Step.pause(0, () -> pause.forAbout(time));
+        Step.pause(() -> pause.forAbout(time));
     }
 
     /** Keeps all copies of this node within their rate. */

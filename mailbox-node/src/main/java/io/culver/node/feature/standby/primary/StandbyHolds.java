@@ -1,7 +1,6 @@
 package io.culver.node.feature.standby.primary;
 
 import io.culver.mailbox.owner.Pause;
-import io.culver.mailbox.work.Step;
 import io.culver.model.AccountId;
 import io.culver.node.feature.hold.store.HoldSites;
 import io.culver.node.feature.standby.link.RecordKey;
@@ -9,6 +8,7 @@ import io.culver.node.feature.standby.link.SiteLimits;
 import io.culver.node.feature.standby.store.HoldRows;
 import io.culver.node.feature.standby.store.SiteStore;
 import io.culver.runtime.Parallel;
+import io.culver.runtime.schedule.Step;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -39,7 +39,7 @@ public record StandbyHolds(SiteStore here, Clock clock, Pause pause) implements 
                 return Optional.of(
                         "the standby does not have the hold yet, so a forced promotion would lose it: see 'culver site status'");
             }
-            Step.pause(0, () -> pause.forAbout(POLL));
+            Step.pause(() -> pause.forAbout(POLL));
         }
         return here.rows().standbyReport().leftOut() == 0
                 ? Optional.empty()

@@ -7,7 +7,6 @@ import io.culver.mailbox.domain.AccountState;
 import io.culver.mailbox.owner.CallOrigin;
 import io.culver.mailbox.sharing.AclIdentifiers;
 import io.culver.mailbox.store.Head;
-import io.culver.mailbox.work.Step;
 import io.culver.model.AccountId;
 import io.culver.model.GroupName;
 import io.culver.model.LoginName;
@@ -25,6 +24,7 @@ import io.culver.node.frame.walk.SliceRange;
 import io.culver.node.frame.walk.job.AccountJob;
 import io.culver.node.frame.walk.job.News;
 import io.culver.runtime.Parallel;
+import io.culver.runtime.schedule.Step;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashSet;
@@ -100,7 +100,7 @@ public final class RangeRescue {
                 RescueLimits.RANGES_AT_ONCE,
                 (job, out) -> {
                     Order order = RecordJson.readResult(Order.class, job.argument());
-                    Step.pause(0, new RangeRescue(parts, order, out)::run);
+                    Step.pause(new RangeRescue(parts, order, out)::run);
                 });
     }
 

@@ -2,12 +2,12 @@ package io.culver.node.feature.standby.store;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.mailbox.owner.Pause;
-import io.culver.mailbox.work.Step;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.node.feature.standby.link.SiteLimits;
 import io.culver.node.frame.api.Table;
 import io.culver.node.frame.api.TextForms;
+import io.culver.runtime.schedule.Step;
 import io.culver.storage.StoreMarks;
 import java.time.Clock;
 import java.util.List;
@@ -160,7 +160,7 @@ public final class KnownSite {
     public void awaitNotice(Pause pause) {
         if (!isOnlyNode) {
             notices.give();
-            Step.pause(0, () -> pause.forAbout(SiteLimits.ROLE_KEPT.plusSeconds(1)));
+            Step.pause(() -> pause.forAbout(SiteLimits.ROLE_KEPT.plusSeconds(1)));
         }
     }
 }

@@ -8,7 +8,6 @@ import io.culver.mailbox.owner.Bookmark;
 import io.culver.mailbox.peer.Peers;
 import io.culver.mailbox.receiver.StoredPositions;
 import io.culver.mailbox.store.LogPosition;
-import io.culver.mailbox.work.Step;
 import io.culver.model.AccountId;
 import io.culver.model.DomainName;
 import io.culver.model.MailError;
@@ -21,6 +20,7 @@ import io.culver.node.feature.webhook.domain.EventKind;
 import io.culver.node.feature.webhook.domain.EventReceiver;
 import io.culver.proto.log.LogText;
 import io.culver.runtime.Parallel;
+import io.culver.runtime.schedule.Step;
 import java.net.URI;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -143,7 +143,7 @@ public final class Receivers {
         announce(receiver);
         try {
             if (!node.peers().equals(Peers.NONE)) {
-                Step.pause(0, () -> node.pause().forAbout(EventLimits.NOTICE_TIME));
+                Step.pause(() -> node.pause().forAbout(EventLimits.NOTICE_TIME));
             }
         } catch (CancellationException _) {
             throw new MailException(MailError.OUTCOME_UNKNOWN, "The node is stopping");
@@ -315,7 +315,7 @@ public final class Receivers {
         List<Feed> fetched = fetchedBy(name);
         var stream = new EventStream(fetched, share, out, feeds::isLeaving);
         // It takes a place among the node's work only while it reads a log.
-        fetched.getFirst().streaming(share, () -> Step.pause(0, stream::run));
+        fetched.getFirst().streaming(share, () -> Step.pause(stream::run));
     }
 
     /** Records that a receiver has handled events. Receipts may be repeated, and in any order. */
