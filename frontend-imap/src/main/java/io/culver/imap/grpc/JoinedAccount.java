@@ -1,9 +1,9 @@
 package io.culver.imap.grpc;
 
+import io.culver.imap.limits.FrontendLimits;
 import io.culver.imap.store.Account;
 import io.culver.imap.store.AccountEmails;
 import io.culver.imap.store.AppendSession;
-import io.culver.imap.store.AtOnce;
 import io.culver.imap.store.MailboxNamespace;
 import io.culver.imap.store.OpenLogin;
 import io.culver.imap.store.OpenMailbox;
@@ -31,7 +31,10 @@ import io.culver.model.SearchedMailbox;
 import io.culver.model.SpecialUse;
 import io.culver.model.login.Identity;
 import io.culver.model.login.SessionEndReason;
+import io.culver.runtime.Parallel;
+import io.opentelemetry.context.Context;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -44,6 +47,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A user's own account, together with the mailboxes that others share with them. Names decide which
@@ -182,7 +186,7 @@ final class JoinedAccount implements Account {
                 shared.forEach(add);
             }
         }
-        AtOnce.read(elsewhere, it -> sharedBy(it, branches)).forEach(it -> it.forEach(add));
+        readAtOnce(elsewhere, it -> sharedBy(it, branches)).forEach(it -> it.forEach(add));
         return List.copyOf(all.values());
     }
 
@@ -194,9 +198,18 @@ final class JoinedAccount implements Account {
 
     /** Reads something of the accounts of others that were listed last. */
     private <T> List<T> ofOthers(Function<GrpcAccount, T> read) {
-        return AtOnce.read(listed, it -> ofOther(others.apply(it), read))
+        return readAtOnce(listed, it -> ofOther(others.apply(it), read))
                 .flatMap(Optional::stream)
                 .toList();
+    }
+
+    /** Reads several accounts at the same time, in the trace of the command. */
+    static <T, R> Stream<R> readAtOnce(Collection<T> accounts, Function<T, R> read) {
+        if (accounts.size() <= 1) { // most users: another thread would cost time
+            return accounts.stream().map(read);
+        }
+        Function<T, R> traced = Context.current().wrapFunction(read);
+        return accounts.stream().gather(Parallel.mapping(FrontendLimits.ACCOUNTS_AT_ONCE, traced));
     }
 
     /**
@@ -243,7 +256,7 @@ final class JoinedAccount implements Account {
         Map<Optional<AccountView>, List<MailboxName>> byOwner =
                 names.stream().collect(Collectors.groupingBy(this::listedOwnerOf));
         Map<MailboxName, MailboxStatus> all = new HashMap<>();
-        AtOnce.read(
+        readAtOnce(
                         byOwner.entrySet(),
                         it -> it.getKey().map(others).orElse(own).statuses(it.getValue()))
                 .forEach(all::putAll);

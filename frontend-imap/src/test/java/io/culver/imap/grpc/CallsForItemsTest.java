@@ -8,7 +8,6 @@ import io.culver.imap.host.CulverHost;
 import io.culver.imap.host.ReceivedCalls;
 import io.culver.imap.limits.FrontendLimits;
 import io.culver.imap.pop3.Pop3Config;
-import io.culver.imap.store.AtOnce;
 import io.culver.model.UidlFormat;
 import io.culver.testkit.AttachedFile;
 import io.culver.testkit.imap.ImapClient;
@@ -217,7 +216,8 @@ class CallsForItemsTest {
         List<Integer> accounts =
                 IntStream.range(0, 3 * FrontendLimits.ACCOUNTS_AT_ONCE).boxed().toList();
         var begun = new CountDownLatch(FrontendLimits.ACCOUNTS_AT_ONCE);
-        assertEquals(accounts, AtOnce.read(accounts, it -> afterAll(begun, it)).toList());
+        assertEquals(
+                accounts, JoinedAccount.readAtOnce(accounts, it -> afterAll(begun, it)).toList());
     }
 
     private static int afterAll(CountDownLatch begun, int account) {

@@ -13,7 +13,6 @@ import io.culver.imap.protocol.Responder;
 import io.culver.imap.protocol.Signature;
 import io.culver.imap.protocol.State;
 import io.culver.imap.store.Account;
-import io.culver.imap.store.AtOnce;
 import io.culver.imap.wire.ArgumentReader;
 import io.culver.model.AccountNews;
 import io.culver.model.ListedMailbox;
@@ -21,6 +20,8 @@ import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.MailboxName;
 import io.culver.model.ModSeq;
+import io.culver.runtime.Parallel;
+import io.opentelemetry.context.Context;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -96,7 +97,11 @@ final class Notify implements Command.Authenticated<Notify.Request> {
                     }
                     others.add(new OtherAccount(it.account(), ofOthers, it.news().upTo()));
                 };
-        AtOnce.read(owners, Notify::sharedBy)
+        owners.stream()
+                .gather(
+                        Parallel.mapping(
+                                FrontendLimits.ACCOUNTS_AT_ONCE,
+                                Context.current().wrapFunction(Notify::sharedBy)))
                 .flatMap(Optional::stream)
                 .filter(it -> concern(ofOthers, it.news()))
                 .forEach(watch);
