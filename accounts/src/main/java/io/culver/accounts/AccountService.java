@@ -43,6 +43,7 @@ import io.culver.accounts.throttle.Throttle;
 import io.culver.model.AccountId;
 import io.culver.model.SickNeighbour;
 import io.culver.model.login.SessionEndReason;
+import io.culver.runtime.Waits;
 import io.culver.storage.codec.SealingKeys;
 import io.grpc.BindableService;
 import java.time.Clock;
@@ -409,17 +410,10 @@ public final class AccountService implements AutoCloseable {
 
     @Override
     public void close() {
-
         passwords.close();
         logins.flush();
         recording.shutdown();
-        try {
-            var _ =
-                    recording.awaitTermination(
-                            LoginHistoryLimits.RECORDING_TIME.toMillis(), TimeUnit.MILLISECONDS);
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-        }
+        Waits.within(LoginHistoryLimits.RECORDING_TIME, recording::awaitTermination);
     }
 
     /** Sends no request. */

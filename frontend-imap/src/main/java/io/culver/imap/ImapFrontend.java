@@ -18,6 +18,7 @@ import io.culver.proto.client.Backoff;
 import io.culver.proto.dialogue.DialogueRules;
 import io.culver.proto.dialogue.RuleStreams;
 import io.culver.proto.routing.Nodes;
+import io.culver.runtime.Waits;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.opentelemetry.api.trace.Tracer;
@@ -65,7 +66,7 @@ public final class ImapFrontend implements AutoCloseable {
             Tracer tracer) {
         timer = Executors.newSingleThreadScheduledExecutor();
         Counter retries = meters.counter("imap_call_retries_total");
-        var backoff = new Backoff(Backoff::park, random, retries::increment);
+        var backoff = new Backoff(Waits::pause, random, retries::increment);
         store = new GrpcMailStore(services, opIds, backoff, timer, clock, meters);
         var hits = new LimitHits(meters);
         var admission = new AdmissionControl(config.admission(), clock, hits);
@@ -86,7 +87,7 @@ public final class ImapFrontend implements AutoCloseable {
                         sessions.with(
                                 Grammar.of(Extensions.forScripts(language, login, config, store)),
                                 sessions.timer());
-        httpLogins = new HttpLogins(config.login(), store, admission, hits, meters, Backoff::park);
+        httpLogins = new HttpLogins(config.login(), store, admission, hits, meters, Waits::pause);
         var pop3Login = new Pop3Login(config.login(), store, admission, hits, meters);
         pop3Sessions =
                 pop3 ->

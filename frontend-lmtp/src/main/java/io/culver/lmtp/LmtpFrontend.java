@@ -16,6 +16,7 @@ import io.culver.proto.client.Calls;
 import io.culver.proto.dialogue.DialogueRules;
 import io.culver.proto.dialogue.RuleStreams;
 import io.culver.proto.routing.Nodes;
+import io.culver.runtime.Waits;
 import io.culver.runtime.memory.HeapShare;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -57,7 +58,7 @@ public final class LmtpFrontend implements AutoCloseable {
             MeterRegistry meters) {
         var backoff =
                 new Backoff(
-                        Backoff::park,
+                        Waits::pause,
                         new SplittableRandom(clock.millis()),
                         meters.counter("lmtp_call_retries_total")::increment);
         var calls = new Calls(ids, backoff);

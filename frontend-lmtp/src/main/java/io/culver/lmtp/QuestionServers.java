@@ -11,6 +11,7 @@ import io.culver.model.privacy.PrivateNetworks;
 import io.culver.proto.client.Backoff;
 import io.culver.proto.client.Calls;
 import io.culver.proto.routing.Nodes;
+import io.culver.runtime.Waits;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.UUID;
@@ -36,9 +37,7 @@ public final class QuestionServers {
         this.meters = meters;
         var backoff =
                 new Backoff(
-                        Backoff::park,
-                        random,
-                        meters.counter("lmtp_call_retries_total")::increment);
+                        Waits::pause, random, meters.counter("lmtp_call_retries_total")::increment);
         calls = new Calls(() -> new OpId(new UUID(random.nextLong(), random.nextLong())), backoff);
     }
 

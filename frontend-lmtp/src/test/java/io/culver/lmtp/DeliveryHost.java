@@ -53,6 +53,7 @@ import io.culver.proto.mailbox.v1.SetMetadataRequest;
 import io.culver.proto.model.v1.ModelProto.MailboxSnapshot;
 import io.culver.proto.model.v1.ModelProto.Span;
 import io.culver.proto.routing.Nodes;
+import io.culver.runtime.Waits;
 import io.culver.sieve.delivery.Environment;
 import io.culver.sieve.delivery.RunLimits;
 import io.culver.testkit.net.LmtpClient;
@@ -299,7 +300,7 @@ public final class DeliveryHost implements AutoCloseable {
                 Nodes.one(channel),
                 new Calls(
                         () -> new OpId(UUID.randomUUID()),
-                        new Backoff(Backoff::park, new Random(1), () -> {})),
+                        new Backoff(Waits::pause, new Random(1), () -> {})),
                 NameForm.STANDARD);
     }
 

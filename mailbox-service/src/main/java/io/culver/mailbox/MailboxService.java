@@ -51,6 +51,7 @@ import io.culver.mailbox.watch.DialogueFollowers;
 import io.culver.mailbox.watch.Watches;
 import io.culver.model.Release;
 import io.culver.proto.dialogue.DialogueRules;
+import io.culver.runtime.Waits;
 import io.culver.runtime.schedule.Step;
 import io.culver.storage.FileScrub;
 import io.culver.storage.StoreLayout;
@@ -63,7 +64,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 
 /**
@@ -178,7 +178,7 @@ public final class MailboxService implements AutoCloseable {
                         deleter,
                         node.clock(),
                         node.random(),
-                        time -> LockSupport.parkNanos(time.toNanos()),
+                        Waits::pause,
                         threads(),
                         new OwnerMetrics(node.meters(), node.tracer()),
                         config.retention(),

@@ -4,11 +4,11 @@ import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.time.Clocks;
 import io.culver.runtime.TokenBucket;
+import io.culver.runtime.Waits;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
@@ -52,14 +52,9 @@ final class RecipientLookups {
 
     /** After a failure, nobody waits: a directory that hangs must not hold up other mail. */
     private void awaitTurn() {
-        try {
-            if (turns.tryAcquire(hasFailed ? 0 : PATIENCE.toMillis(), TimeUnit.MILLISECONDS)) {
-                return;
-            }
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
+        if (!Waits.within(hasFailed ? Duration.ZERO : PATIENCE, turns::tryAcquire)) {
+            throw new MailException(MailError.UNAVAILABLE, "The directory of users is busy");
         }
-        throw new MailException(MailError.UNAVAILABLE, "The directory of users is busy");
     }
 
     private Optional<Recipient> counting(Supplier<Optional<Recipient>> lookup) {

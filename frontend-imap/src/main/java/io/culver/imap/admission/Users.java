@@ -9,6 +9,7 @@ import io.culver.model.MailException;
 import io.culver.model.Network;
 import io.culver.model.time.Clocks;
 import io.culver.runtime.TokenBucket;
+import io.culver.runtime.Waits;
 import java.net.InetAddress;
 import java.time.Clock;
 import java.time.Duration;
@@ -20,7 +21,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /** Limits the connections, commands and searches of each user who is logged in. Thread-safe. */
@@ -121,25 +121,15 @@ final class Users {
 
         @Override
         public <T> T search(Supplier<T> search) {
-            awaitTurn();
+            if (!Waits.within(config.searchWait(), user.searches()::tryAcquire)) {
+                hits.count(ClientLimit.SEARCHES_PER_USER);
+                throw new MailException(MailError.LIMIT, "Too many searches at once");
+            }
             try {
                 return search.get();
             } finally {
                 user.searches().release();
             }
-        }
-
-        private void awaitTurn() {
-            try {
-                long wait = config.searchWait().toNanos();
-                if (user.searches().tryAcquire(wait, TimeUnit.NANOSECONDS)) {
-                    return;
-                }
-            } catch (InterruptedException stopped) {
-                Thread.currentThread().interrupt();
-            }
-            hits.count(ClientLimit.SEARCHES_PER_USER);
-            throw new MailException(MailError.LIMIT, "Too many searches at once");
         }
 
         @Override

@@ -11,7 +11,7 @@ import io.culver.model.login.Identity;
 import io.culver.model.login.LoginClient;
 import io.culver.model.login.LoginRequest;
 import io.culver.model.login.Sasl;
-import io.culver.proto.client.Backoff;
+import io.culver.runtime.Waits;
 import java.util.Base64;
 import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
@@ -150,7 +150,7 @@ final class Login {
                     throw new EndedException(Kind.REJECTED, "Too many attempts");
             case Senders.Held(var delay) -> {
                 server.log().delayed();
-                Backoff.park(delay.time());
+                Waits.pause(delay.time());
                 if (Thread.currentThread().isInterrupted()) {
                     throw new EndedException(Kind.ABANDONED, "The server is stopping");
                 }

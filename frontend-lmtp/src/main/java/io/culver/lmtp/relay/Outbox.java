@@ -5,6 +5,7 @@ import io.culver.model.AccountId;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.proto.log.LogFacts;
+import io.culver.runtime.Waits;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.concurrent.ExecutorService;
@@ -128,15 +129,10 @@ public final class Outbox implements AutoCloseable {
     @Override
     public void close() {
         replies.shutdown();
-        try {
-            if (!replies.awaitTermination(
-                    LmtpLimits.REPLY_DRAIN.toMillis(), TimeUnit.MILLISECONDS)) {
-                log.atWarn()
-                        .addKeyValue("waiting", replies.shutdownNow().size())
-                        .log("Automatic replies are dropped, as the relay is slow");
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+        if (!Waits.within(LmtpLimits.REPLY_DRAIN, replies::awaitTermination)) {
+            log.atWarn()
+                    .addKeyValue("waiting", replies.shutdownNow().size())
+                    .log("Automatic replies are dropped, as the relay is slow");
         }
     }
 
@@ -182,13 +178,7 @@ public final class Outbox implements AutoCloseable {
             if (connections.getQueueLength() < LmtpLimits.RELAY_WAITING) {
                 leaveSlot.run();
             }
-            try {
-                return connections.tryAcquire(
-                        LmtpLimits.RELAY_WAIT.toMillis(), TimeUnit.MILLISECONDS);
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                return false;
-            }
+            return Waits.within(LmtpLimits.RELAY_WAIT, connections::tryAcquire);
         }
 
         @Override

@@ -4,7 +4,7 @@ import io.culver.file.FileHandles;
 import io.culver.file.HandleShare;
 import io.culver.lmtp.limits.QuestionLimits;
 import io.culver.model.BindFailure;
-import io.culver.proto.client.Backoff;
+import io.culver.runtime.Waits;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
@@ -26,7 +26,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -110,7 +109,7 @@ public final class Listener implements AutoCloseable {
                         .addKeyValue("server", name)
                         .addKeyValue("reason", e.getMessage())
                         .log("Connection of an MTA not accepted; the MTA tries again");
-                Backoff.park(QuestionLimits.ACCEPT_PAUSE);
+                Waits.pause(QuestionLimits.ACCEPT_PAUSE);
             }
         }
     }
@@ -169,10 +168,6 @@ public final class Listener implements AutoCloseable {
         }
         connections.forEach(Connection::reset);
         threads.shutdownNow();
-        try {
-            var _ = threads.awaitTermination(QuestionLimits.STOP.toMillis(), TimeUnit.MILLISECONDS);
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-        }
+        Waits.within(QuestionLimits.STOP, threads::awaitTermination);
     }
 }

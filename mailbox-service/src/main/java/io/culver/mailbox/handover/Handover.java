@@ -3,6 +3,7 @@ package io.culver.mailbox.handover;
 import io.culver.mailbox.handover.OtherNodes.Offer;
 import io.culver.proto.routing.Routes;
 import io.culver.proto.routing.Weight;
+import io.culver.runtime.Waits;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;
@@ -11,7 +12,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.locks.LockSupport;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -87,12 +87,12 @@ public final class Handover {
         Duration wait = Collections.min(List.of(DISCOVERY, time.dividedBy(6)));
         int steps = Math.clamp(time.dividedBy(SHORTEST_STEP), 1, FULL);
         Duration step = time.minus(wait).dividedBy(steps);
-        pauseUntil(after(wait));
+        Waits.pause(wait);
         for (int i = 1; i <= steps && hasReasonToRiseSlowly(); i++) {
             long earliest = after(step);
             int next = FULL * i / steps;
             fetch(next, begin + 2 * wait.plus(step.multipliedBy(i)).toNanos());
-            pauseUntil(earliest);
+            Waits.pauseUntil(earliest);
             weight.set(new Weight(next, false));
         }
     }
@@ -137,7 +137,7 @@ public final class Handover {
                     && others.values().stream().noneMatch(Weight::isJoining)) {
                 return;
             }
-            pauseUntil(after(SHORTEST_STEP));
+            Waits.pause(SHORTEST_STEP);
         }
     }
 
@@ -162,7 +162,7 @@ public final class Handover {
             send(next, begin + longest.multipliedBy(i).toNanos());
             weight.set(next);
             if (i < steps) {
-                pauseUntil(earliest);
+                Waits.pauseUntil(earliest);
             }
         }
     }
@@ -190,11 +190,5 @@ public final class Handover {
 
     private static long after(Duration time) {
         return System.nanoTime() + time.toNanos();
-    }
-
-    private static void pauseUntil(long end) {
-        while (end - System.nanoTime() > 0 && !Thread.currentThread().isInterrupted()) {
-            LockSupport.parkNanos(end - System.nanoTime());
-        }
     }
 }

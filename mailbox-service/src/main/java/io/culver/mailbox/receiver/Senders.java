@@ -10,11 +10,11 @@ import io.culver.mailbox.store.LogPositions.Stored;
 import io.culver.model.AccountId;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
+import io.culver.runtime.Waits;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -192,13 +192,9 @@ public final class Senders {
 
     /** Waits for a while until the turns that had begun have stored their positions. */
     public void awaitStop() {
-        try {
-            if (free.tryAcquire(
-                    count, ReceiverLimits.CLOSING_TIME.toMillis(), TimeUnit.MILLISECONDS)) {
-                free.release(count);
-            }
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
+        if (Waits.within(
+                ReceiverLimits.CLOSING_TIME, (time, unit) -> free.tryAcquire(count, time, unit))) {
+            free.release(count);
         }
     }
 }

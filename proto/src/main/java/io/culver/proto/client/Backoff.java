@@ -2,7 +2,6 @@ package io.culver.proto.client;
 
 import io.culver.runtime.TokenBucket;
 import java.time.Duration;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
@@ -27,14 +26,6 @@ public final class Backoff {
         this.pause = pause;
         this.random = random;
         this.onRetry = onRetry;
-    }
-
-    /** Pauses in real time. Ends early if the thread is interrupted. */
-    public static void park(Duration time) {
-        long end = System.nanoTime() + time.toNanos();
-        while (end - System.nanoTime() > 0 && !Thread.currentThread().isInterrupted()) {
-            LockSupport.parkNanos(end - System.nanoTime());
-        }
     }
 
     void countCall() {

@@ -4,6 +4,7 @@ import io.culver.model.AccountId;
 import io.culver.model.Release;
 import io.culver.model.SickNeighbour;
 import io.culver.model.privacy.PrivateNetworks;
+import io.culver.runtime.Waits;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.HashSet;
@@ -13,7 +14,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -185,11 +185,7 @@ public final class Ring {
 
     /** Waits until each mailbox node has answered once or has failed, but not longer than this. */
     public void awaitFirstAnswers(Duration most) {
-        try {
-            var _ = firstAnswers.await(most.toMillis(), TimeUnit.MILLISECONDS);
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-        }
+        Waits.within(most, firstAnswers::await);
     }
 
     /** The node that owns an account; empty if no node is ready. */
@@ -235,9 +231,7 @@ public final class Ring {
         listeners.add(listener);
         try {
             listener.run(); // in case a node became ready before the listener was added
-            var _ = isReady.await(most.toMillis(), TimeUnit.MILLISECONDS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+            Waits.within(most, isReady::await);
         } finally {
             listeners.remove(listener);
         }

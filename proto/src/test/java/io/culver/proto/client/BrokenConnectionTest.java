@@ -10,6 +10,7 @@ import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.OpId;
 import io.culver.proto.mailbox.v1.AppendRequest;
+import io.culver.runtime.Waits;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ClientCall;
@@ -34,7 +35,7 @@ class BrokenConnectionTest {
     private final Calls calls =
             new Calls(
                     () -> new OpId(UUID.randomUUID()),
-                    new Backoff(Backoff::park, new Random(1), retries::incrementAndGet));
+                    new Backoff(Waits::pause, new Random(1), retries::incrementAndGet));
 
     /** As gRPC's Netty transport reports them. */
     private static List<Status> losses() {

@@ -9,6 +9,7 @@ import io.culver.model.OpId;
 import io.culver.proto.mailbox.v1.MessagesGrpc;
 import io.culver.proto.mailbox.v1.ReadRequest;
 import io.culver.proto.mailbox.v1.ReadResponse;
+import io.culver.runtime.Waits;
 import io.grpc.ManagedChannel;
 import io.grpc.Server;
 import io.grpc.inprocess.InProcessChannelBuilder;
@@ -96,7 +97,7 @@ class SilentStreamTest {
 
     @Test
     void aSlowClientIsNoLackOfProgress() {
-        read(_ -> Backoff.park(SILENCE.multipliedBy(2)));
+        read(_ -> Waits.pause(SILENCE.multipliedBy(2)));
         assertEquals(1, requests.get());
     }
 }

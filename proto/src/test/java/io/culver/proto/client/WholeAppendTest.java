@@ -11,6 +11,7 @@ import io.culver.model.MailException;
 import io.culver.model.OpId;
 import io.culver.proto.mailbox.v1.AppendRequest;
 import io.culver.proto.mailbox.v1.AppendResponse;
+import io.culver.runtime.Waits;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ClientCall;
@@ -32,7 +33,7 @@ class WholeAppendTest {
     private final Calls calls =
             new Calls(
                     () -> new OpId(UUID.randomUUID()),
-                    new Backoff(Backoff::park, new Random(1), () -> {}));
+                    new Backoff(Waits::pause, new Random(1), () -> {}));
     private final Deque<Status> failures = new ArrayDeque<>();
     private final List<Object> sent = new ArrayList<>();
 

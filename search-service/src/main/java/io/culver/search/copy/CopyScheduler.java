@@ -3,6 +3,7 @@ package io.culver.search.copy;
 import io.culver.model.AccountId;
 import io.culver.model.DataSize;
 import io.culver.model.time.Clocks;
+import io.culver.runtime.Waits;
 import io.culver.search.index.IndexSnapshot;
 import io.culver.search.index.OpenIndexes;
 import io.culver.search.limits.SearchLimits;
@@ -16,7 +17,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import org.apache.lucene.store.RateLimiter;
 import org.slf4j.Logger;
@@ -174,15 +174,10 @@ public final class CopyScheduler implements AutoCloseable {
     public void close() {
         backlogs.keySet().forEach(this::start);
         threads.shutdown();
-        try {
-            if (!threads.awaitTermination(
-                    SearchLimits.COPIES_ON_CLOSE.toMillis(), TimeUnit.MILLISECONDS)) {
-                log.atWarn()
-                        .addKeyValue("copies", running.size())
-                        .log("Search index copies were not completed before the stop");
-            }
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
+        if (!Waits.within(SearchLimits.COPIES_ON_CLOSE, threads::awaitTermination)) {
+            log.atWarn()
+                    .addKeyValue("copies", running.size())
+                    .log("Search index copies were not completed before the stop");
         }
         threads.shutdownNow();
     }

@@ -2,6 +2,7 @@ package io.culver.search.extract;
 
 import io.culver.model.MailError;
 import io.culver.model.MailException;
+import io.culver.runtime.Waits;
 import io.culver.search.extract.sandbox.Confinement;
 import io.culver.search.extract.wire.DocumentHead;
 import io.culver.search.extract.wire.DocumentText;
@@ -275,11 +276,7 @@ final class Worker implements Closeable {
     @Override
     public void close() {
         kill();
-        try {
-            process.waitFor(EXIT_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-        }
+        Waits.within(EXIT_TIMEOUT, process::waitFor);
         try {
             directory.close();
         } catch (IOException e) {

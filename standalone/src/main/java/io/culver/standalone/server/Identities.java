@@ -12,6 +12,7 @@ import io.culver.accounts.source.oidc.OpenIdConfig.Introspection;
 import io.culver.accounts.source.oidc.OpenIdProvider;
 import io.culver.model.Secret;
 import io.culver.model.login.Credential;
+import io.culver.runtime.Waits;
 import io.culver.standalone.config.ConfigurationException;
 import io.culver.standalone.config.ConsoleSettings;
 import io.culver.standalone.config.LdapSettings;
@@ -35,7 +36,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.locks.LockSupport;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 
@@ -177,7 +177,7 @@ final class Identities {
                             new NameForms(settings.accounts().checkedDomain())),
                     ldap.hasAllUsers(),
                     clock,
-                    time -> LockSupport.parkNanos(time.toNanos()));
+                    Waits::pause);
         } catch (IllegalArgumentException wrong) {
             throw new ConfigurationException("culver.ldap: " + wrong.getMessage(), wrong);
         }

@@ -20,6 +20,7 @@ import io.culver.proto.mailbox.v1.FetchResponse;
 import io.culver.proto.mailbox.v1.MessagesGrpc;
 import io.culver.proto.mailbox.v1.StoreRequest;
 import io.culver.proto.mailbox.v1.StoreResponse;
+import io.culver.runtime.Waits;
 import io.culver.standalone.server.direct.DirectChannel;
 import io.grpc.Context;
 import io.grpc.ManagedChannel;
@@ -178,7 +179,7 @@ class DirectChannelTest {
         var calls =
                 new Calls(
                         () -> new OpId(UUID.randomUUID()),
-                        new Backoff(Backoff::park, new Random(1), () -> {}));
+                        new Backoff(Waits::pause, new Random(1), () -> {}));
 
         assertEquals(
                 isDirect,

@@ -31,6 +31,7 @@ import io.culver.proto.routing.Nodes;
 import io.culver.proto.routing.Ring;
 import io.culver.proto.routing.Routes;
 import io.culver.proto.routing.Weight;
+import io.culver.runtime.Waits;
 import io.culver.standalone.config.ConfigurationException;
 import io.culver.standalone.config.HandoverSettings;
 import io.culver.testkit.net.ReservedPort;
@@ -327,7 +328,7 @@ class MembershipTest {
         var calls =
                 new Calls(
                         () -> new OpId(UUID.randomUUID()),
-                        new Backoff(Backoff::park, new Random(1), () -> {}));
+                        new Backoff(Waits::pause, new Random(1), () -> {}));
         for (AccountId account : ACCOUNTS) {
             var request = ListRequest.newBuilder().setAccountId(IdCodec.encode(account)).build();
             var stub = Calls.within(LONG, MailboxesGrpc.newBlockingStub(caller.of(account)));

@@ -18,6 +18,7 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.model.MailException;
 import io.culver.model.Neighbour;
 import io.culver.runtime.TokenBucket;
+import io.culver.runtime.Waits;
 import io.culver.runtime.WritePermit;
 import io.culver.storage.Compaction;
 import io.culver.storage.StorageLimit;
@@ -35,7 +36,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -351,13 +351,9 @@ public final class CqlClient implements AutoCloseable {
         try {
             return await(answer, deadline);
         } catch (ExecutionException e) {
-            boolean isLost =
-                    e.getCause() instanceof ClosedConnectionException
-                            || e.getCause() instanceof HeartbeatException;
-            while (isLost
-                    && end - System.nanoTime() > 0
-                    && !Thread.currentThread().isInterrupted()) {
-                LockSupport.parkNanos(end - System.nanoTime());
+            if (e.getCause() instanceof ClosedConnectionException
+                    || e.getCause() instanceof HeartbeatException) {
+                Waits.pauseUntil(end);
             }
             throw e;
         }

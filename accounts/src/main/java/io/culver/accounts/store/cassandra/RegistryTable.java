@@ -9,6 +9,7 @@ import io.culver.accounts.store.Registry;
 import io.culver.model.AccountId;
 import io.culver.model.MailException;
 import io.culver.model.Octets;
+import io.culver.runtime.Waits;
 import io.culver.storage.cassandra.Columns;
 import io.culver.storage.cassandra.CqlClient;
 import io.culver.storage.cassandra.TokenRanges;
@@ -16,7 +17,6 @@ import io.culver.storage.cassandra.WriteDeadline;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
@@ -173,12 +173,7 @@ final class RegistryTable implements Registry {
 
     private boolean write(Row row, BoundStatement statement) {
         Lock turn = turns.get(Math.floorMod(row.section().hashCode(), turns.size()));
-        try {
-            if (!turn.tryLock(AccountLimits.SECTION_WAIT.toMillis(), TimeUnit.MILLISECONDS)) {
-                throw CqlClient.unavailable();
-            }
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
+        if (!Waits.within(AccountLimits.SECTION_WAIT, turn::tryLock)) {
             throw CqlClient.unavailable();
         }
         try {

@@ -23,6 +23,7 @@ import io.culver.model.MailException;
 import io.culver.model.Origin;
 import io.culver.model.QuotaLimits;
 import io.culver.runtime.Parallel;
+import io.culver.runtime.Waits;
 import io.culver.runtime.memory.HeapShare;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.opentelemetry.api.OpenTelemetry;
@@ -36,7 +37,6 @@ import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
@@ -120,7 +120,7 @@ public final class Renewals {
                         new DeleteContents(store.messages(), store.blobs()),
                         clock,
                         random,
-                        time -> LockSupport.parkNanos(time.toNanos()),
+                        Waits::pause,
                         threads,
                         new OwnerMetrics(
                                 new SimpleMeterRegistry(),

@@ -21,6 +21,7 @@ import io.culver.node.feature.bucket.move.MoverPorts;
 import io.culver.node.feature.bucket.move.Returner;
 import io.culver.node.feature.bucket.read.ObjectReaders;
 import io.culver.node.frame.walk.NodeJobs;
+import io.culver.runtime.Waits;
 import io.culver.storage.UnusableStoreException;
 import io.culver.storage.bucket.BucketException;
 import io.culver.storage.bucket.BucketFault;
@@ -29,7 +30,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -125,11 +125,7 @@ public final class ObjectStorage implements OutsideContents, AutoCloseable {
     }
 
     private void refuseForeignBucket(CountDownLatch checked) {
-        try {
-            var _ = checked.await(ObjectLimits.FIRST_CHECK.toMillis(), TimeUnit.MILLISECONDS);
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-        }
+        Waits.within(ObjectLimits.FIRST_CHECK, checked::await);
         Optional<BucketException> foreign =
                 environment.watch().trouble().filter(it -> it.fault() == BucketFault.FOREIGN);
         if (foreign.isPresent()) {

@@ -9,6 +9,7 @@ import io.culver.node.frame.api.Field;
 import io.culver.node.frame.api.Operation;
 import io.culver.node.frame.api.RawJson;
 import io.culver.node.frame.api.RecordJson;
+import io.culver.runtime.Waits;
 import io.culver.runtime.WritePermit;
 import io.culver.runtime.schedule.Step;
 import io.grpc.Context;
@@ -17,7 +18,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
@@ -148,7 +148,8 @@ final class Run implements Continuation {
                                 : TaskLimits.RETRIES;
                 if (!e.isTemporary()
                         || retry >= most
-                        || await(stopped, TaskLimits.FIRST_PAUSE.multipliedBy(1L << retry))) {
+                        || Waits.within(
+                                TaskLimits.FIRST_PAUSE.multipliedBy(1L << retry), stopped::await)) {
                     return Optional.of(
                             TaskRow.Failure.of(e.error(), String.valueOf(e.getMessage())));
                 }
@@ -316,16 +317,7 @@ final class Run implements Continuation {
     }
 
     boolean awaitEnd(Duration time) {
-        return await(over, time);
-    }
-
-    private static boolean await(CountDownLatch latch, Duration time) {
-        try {
-            return latch.await(time.toNanos(), TimeUnit.NANOSECONDS);
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-            return false;
-        }
+        return Waits.within(time, over::await);
     }
 
     @Override

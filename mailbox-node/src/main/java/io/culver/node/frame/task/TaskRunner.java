@@ -5,6 +5,7 @@ import io.culver.mailbox.round.Round;
 import io.culver.model.MailError;
 import io.culver.model.time.Clocks;
 import io.culver.node.frame.api.RawJson;
+import io.culver.runtime.Waits;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -19,7 +20,6 @@ import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 
@@ -93,12 +93,8 @@ final class TaskRunner implements AutoCloseable {
     }
 
     private void awaitWake(Duration time) {
-        try {
-            if (woken.tryAcquire(time.toNanos(), TimeUnit.NANOSECONDS)) {
-                woken.drainPermits();
-            }
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt(); // ends the round
+        if (Waits.within(time, woken::tryAcquire)) {
+            woken.drainPermits();
         }
         if (isClosed) {
             throw new CancellationException("The node is stopping");

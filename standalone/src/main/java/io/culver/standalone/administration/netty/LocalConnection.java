@@ -1,6 +1,7 @@
 package io.culver.standalone.administration.netty;
 
 import io.culver.proto.client.CallLimits;
+import io.culver.runtime.Waits;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
 import io.netty.channel.EventLoopGroup;
@@ -8,6 +9,7 @@ import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.util.concurrent.DefaultThreadFactory;
+import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -16,7 +18,7 @@ import java.util.concurrent.TimeUnit;
  * for them when a command ends.
  */
 public final class LocalConnection implements AutoCloseable {
-    private static final long CLOSE_SECONDS = 5;
+    private static final Duration CLOSING = Duration.ofSeconds(5);
 
     private final EventLoopGroup thread =
             new MultiThreadIoEventLoopGroup(
@@ -41,13 +43,8 @@ public final class LocalConnection implements AutoCloseable {
     @Override
     public void close() {
         channel.shutdown();
-        try {
-            if (!channel.awaitTermination(CLOSE_SECONDS, TimeUnit.SECONDS)) {
-                channel.shutdownNow();
-            }
-        } catch (InterruptedException e) {
+        if (!Waits.within(CLOSING, channel::awaitTermination)) {
             channel.shutdownNow();
-            Thread.currentThread().interrupt();
         }
         thread.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly();
     }

@@ -5,6 +5,7 @@ import io.culver.mailbox.owner.Pause;
 import io.culver.model.DataSize;
 import io.culver.model.time.Clocks;
 import io.culver.runtime.TokenBucket;
+import io.culver.runtime.Waits;
 import io.culver.runtime.schedule.Step;
 import java.time.Clock;
 import java.time.Duration;
@@ -40,12 +41,7 @@ final class Pace {
 
     /** Runs work that has a parcel in memory. */
     void withParcel(Runnable work) {
-        try {
-            parcels.acquire();
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-            throw new CancellationException("Interrupted");
-        }
+        Waits.acquire(parcels);
         try {
             work.run();
         } finally {

@@ -7,6 +7,7 @@ import io.culver.model.MailException;
 import io.culver.node.frame.walk.NodeJobs;
 import io.culver.node.frame.walk.job.AccountJob;
 import io.culver.node.frame.walk.job.JobOrder;
+import io.culver.runtime.Waits;
 import io.culver.storage.bucket.BucketException;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Instant;
@@ -67,12 +68,7 @@ public final class SharedVisits {
     }
 
     private void visitHere(AccountId account, Instant begun, Tally tally) {
-        try {
-            free.acquire();
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-            throw new CancellationException("Interrupted");
-        }
+        Waits.acquire(free);
         try {
             work.visit(account, begun, tally);
         } finally {

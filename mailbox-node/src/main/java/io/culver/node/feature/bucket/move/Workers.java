@@ -4,6 +4,7 @@ import io.culver.model.AccountId;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.runtime.Parallel;
+import io.culver.runtime.Waits;
 import io.culver.runtime.schedule.Step;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ExecutorService;
@@ -35,12 +36,7 @@ final class Workers implements AutoCloseable {
      * Waits for a free worker. Throws {@link CancellationException} if the thread is interrupted.
      */
     void begin(AccountId account) {
-        try {
-            free.acquire();
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-            throw new CancellationException("Interrupted");
-        }
+        Waits.acquire(free);
         Runnable step = Step.next(() -> visit.accept(account));
         Parallel.start(threads, () -> run(account, step));
     }

@@ -7,6 +7,7 @@ import io.culver.model.Octets;
 import io.culver.node.feature.bucket.access.BucketWatch;
 import io.culver.node.feature.bucket.domain.Extent;
 import io.culver.runtime.Race;
+import io.culver.runtime.Waits;
 import io.culver.runtime.probe.SecondRequests;
 import io.culver.runtime.schedule.Step;
 import io.culver.storage.bucket.Bucket;
@@ -22,7 +23,6 @@ import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 
@@ -78,7 +78,8 @@ final class BucketReads {
     Optional<Octets> read(Extent extent, int first) {
         int needed =
                 Math.clamp(extent.length() / KIBIBYTE, room / ObjectLimits.READS_AT_ONCE, room);
-        if (!acquire(free, needed, ObjectLimits.READ_TIME)) {
+        if (!Waits.within(
+                ObjectLimits.READ_TIME, (time, unit) -> free.tryAcquire(needed, time, unit))) {
             throw unavailable();
         }
         budget.countFirst();
@@ -203,15 +204,6 @@ final class BucketReads {
         }
     }
 
-    private static boolean acquire(Semaphore permits, int count, Duration patience) {
-        try {
-            return permits.tryAcquire(count, patience.toNanos(), TimeUnit.NANOSECONDS);
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-            return false;
-        }
-    }
-
     /**
      * A bucket. While it fails it gets one request at a time, so that the others need not wait for
      * it.
@@ -257,7 +249,7 @@ final class BucketReads {
 
         Optional<Octets> read(Extent extent) {
             if (isFailing()) {
-                if (!acquire(trial, 1, TRIAL_WAIT)) {
+                if (!Waits.within(TRIAL_WAIT, trial::tryAcquire)) {
                     throw new BucketException(bucket, BucketFault.AWAY);
                 }
                 try {

@@ -20,6 +20,7 @@ import io.culver.node.frame.api.Table;
 import io.culver.node.frame.walk.NodeJobs;
 import io.culver.node.frame.walk.job.AccountJob;
 import io.culver.node.frame.walk.job.JobOrder;
+import io.culver.runtime.Waits;
 import io.culver.storage.catalogue.SectionName;
 import java.time.Duration;
 import java.time.Instant;
@@ -29,7 +30,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -144,14 +144,7 @@ public final class PushGuests {
      * takes long, it goes on in the background.
      */
     public void enter(AccountId guest) {
-
-        try {
-            var _ =
-                    beginEntering(guest)
-                            .await(PushLimits.ENTERING.toMillis(), TimeUnit.MILLISECONDS);
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-        }
+        Waits.within(PushLimits.ENTERING, beginEntering(guest)::await);
     }
 
     CountDownLatch beginEntering(AccountId guest) {
