@@ -17,7 +17,7 @@ final class AddressLimit implements AddressCounts {
     /** How long an address is remembered after its last wrong password. */
     private static final Duration MEMORY = Duration.ofDays(1);
 
-    private static final int ADDRESS_OCTETS = 350;
+    private static final int ADDRESS_OCTETS = 380;
 
     private final Clock clock;
     private final LongSupplier nanos;

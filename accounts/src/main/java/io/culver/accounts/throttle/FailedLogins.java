@@ -46,7 +46,7 @@ public final class FailedLogins {
     private static final int TRIED_OCTETS = 1024;
 
     /** The heap of a user with wrong passwords. */
-    private static final int USER_OCTETS = 200;
+    private static final int USER_OCTETS = 230;
 
     private final Clock clock;
     private final LongSupplier nanos;
