@@ -135,7 +135,7 @@ public final class Parallel {
      */
     public static boolean endsWithin(Future<?> step, Duration most) {
         try {
-            var _ = step.get(most.toNanos(), TimeUnit.NANOSECONDS);
+            var _ = step.get(TimeUnit.NANOSECONDS.convert(most), TimeUnit.NANOSECONDS);
             return true;
         } catch (ExecutionException | CancellationException _) {
             return true;
