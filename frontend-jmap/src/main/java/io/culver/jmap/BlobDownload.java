@@ -9,7 +9,6 @@ import io.culver.jmap.login.SharedLogin;
 import io.culver.jmap.message.BlobOctets;
 import io.culver.jmap.message.Blobs;
 import io.culver.model.Span;
-import io.culver.runtime.memory.TransferMemory;
 import io.culver.runtime.schedule.Effort;
 import java.io.IOException;
 import java.io.InputStream;
@@ -39,22 +38,12 @@ final class BlobDownload {
         }
         String type = typeOf(request);
         String name = URLDecoder.decode(path.group(3).replace("+", "%2B"), StandardCharsets.UTF_8);
-        Blobs blobs =
-                Blobs.forDownload(login.own().emails().user(), TransferMemory.OF_THIS_PROCESS);
-        BlobOctets blob;
-        long size;
-        try {
-            blob =
-                    blobs.toDownload(
-                                    login.own().id(),
-                                    path.group(1),
-                                    account.emails(),
-                                    path.group(2))
-                            .orElseThrow(BlobDownload::notFound);
-            size = measure(blob, rooms.beginStream(login.own().id()));
-        } finally {
-            blobs.release();
-        }
+        BlobOctets blob =
+                new Blobs(login.own().emails().user(), Long.MAX_VALUE)
+                        .toDownload(
+                                login.own().id(), path.group(1), account.emails(), path.group(2))
+                        .orElseThrow(BlobDownload::notFound);
+        long size = measure(blob, rooms.beginStream(login.own().id()));
         String tag = "\"" + path.group(2) + "\"";
         Optional<Span> range =
                 request.header("range")
@@ -68,7 +57,7 @@ final class BlobDownload {
         Span sent = range.orElseGet(() -> new Span(0, size));
         var body =
                 new Response.Streamed(
-                        out -> send(blobs, () -> blob.open(sent), out, login),
+                        out -> send(() -> blob.open(sent), out, login),
                         rooms.beginStream(login.own().id()));
         Response response =
                 new Response(range.isPresent() ? 206 : 200, List.of(), body)
@@ -108,8 +97,7 @@ final class BlobDownload {
         }
     }
 
-    private static void send(
-            Blobs blobs, Supplier<InputStream> blob, OutputStream out, SharedLogin login) {
+    private static void send(Supplier<InputStream> blob, OutputStream out, SharedLogin login) {
         try (InputStream octets = blob.get()) {
             byte[] piece = new byte[16 << 10];
             for (int count = octets.readNBytes(piece, 0, piece.length);
@@ -123,8 +111,6 @@ final class BlobDownload {
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
-        } finally {
-            blobs.release();
         }
     }
 

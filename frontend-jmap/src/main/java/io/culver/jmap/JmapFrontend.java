@@ -18,6 +18,7 @@ import io.culver.model.MailException;
 import io.culver.model.Octets;
 import io.culver.model.sieve.ScriptLanguage;
 import io.culver.model.time.Clocks;
+import io.culver.runtime.memory.TransferClient;
 import io.culver.runtime.schedule.Effort;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
@@ -140,6 +141,7 @@ public final class JmapFrontend implements Site, AutoCloseable {
         }
         SharedLogin login = logins.of(request);
         Effort.chargeTo(login.own().id());
+        TransferClient.current().chargeTo(login.own().id());
         String route = request.method() + " " + request.path();
         if (route.startsWith("GET " + BlobDownload.PREFIX)) {
             return BlobDownload.of(request, login, rooms);

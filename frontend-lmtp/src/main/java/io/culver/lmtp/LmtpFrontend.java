@@ -3,7 +3,6 @@ package io.culver.lmtp;
 import io.culver.file.FailedWrites;
 import io.culver.lmtp.filter.SieveFilter;
 import io.culver.lmtp.grpc.GrpcMailStore;
-import io.culver.lmtp.limits.LmtpLimits;
 import io.culver.lmtp.netty.LmtpServer;
 import io.culver.lmtp.netty.Transport;
 import io.culver.lmtp.relay.Outbox;
@@ -17,7 +16,6 @@ import io.culver.proto.dialogue.DialogueRules;
 import io.culver.proto.dialogue.RuleStreams;
 import io.culver.proto.routing.Nodes;
 import io.culver.runtime.Waits;
-import io.culver.runtime.memory.HeapShare;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.UncheckedIOException;
@@ -25,7 +23,6 @@ import java.net.InetSocketAddress;
 import java.time.Clock;
 import java.util.Optional;
 import java.util.SplittableRandom;
-import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 
 /**
@@ -74,7 +71,6 @@ public final class LmtpFrontend implements AutoCloseable {
                         config.maxMessage(),
                         config.directory(),
                         spoolFailures(meters),
-                        new Semaphore(HeapShare.ARRIVING_MAIL.entries(LmtpLimits.COPIES_IN_MEMORY)),
                         config.proxies(),
                         store,
                         deliveries,

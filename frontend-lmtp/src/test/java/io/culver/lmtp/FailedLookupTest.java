@@ -44,7 +44,6 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.Semaphore;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -230,7 +229,6 @@ class FailedLookupTest {
                             DataSize.ofMebibytes(1),
                             new TemporaryDirectory(folder, () -> true),
                             new FailedWrites(),
-                            new Semaphore(0),
                             List.of(),
                             store,
                             deliveries,

@@ -18,7 +18,10 @@ import io.culver.node.frame.api.Warns;
 import io.culver.node.frame.grpc.OperationsClient;
 import io.culver.node.frame.grpc.OperationsClient.Reply;
 import io.culver.node.frame.grpc.Replies;
+import io.culver.runtime.memory.Lease;
+import io.culver.runtime.memory.TransferClient;
 import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -46,12 +49,14 @@ public final class Api implements Site {
 
     private static final Pattern NEXT_OBJECT = Pattern.compile("}\\s*+\\{");
 
+    /** How often large arguments are in memory: as octets, as text, and in the call to a node. */
+    private static final int COPIES = 4;
+
     private final Map<String, Route> routes =
             Route.all().stream().collect(Collectors.toMap(Route::path, it -> it));
     private final Backend backend;
     private final CallRates byToken;
     private final CallRates wrongTokens;
-    private final LargeCalls largeCalls = new LargeCalls();
 
     /** Limits each token to this many calls a second. */
     public Api(Backend backend, int callsPerSecond, Clock clock) {
@@ -77,7 +82,9 @@ public final class Api implements Site {
                     "a token may make " + byToken.perSecond() + " calls a second");
         }
         try {
-            return route(request, backend.client(request, token));
+            Response response = route(request, backend.client(request, token));
+            token.ifPresent(TransferClient.current()::chargeTo); // for the response's memory
+            return response;
         } catch (MailException refusal) {
             if (refusal.error() == MailError.AUTHENTICATION_FAILED) {
                 var _ = wrongTokens.take(address);
@@ -132,12 +139,26 @@ public final class Api implements Site {
         if (start.length <= HttpLimits.SMALL_JSON_OCTETS) {
             return call(route, arguments(route, request, start), client);
         }
-        return largeCalls.make(
-                client.run(new ShowCaller()),
-                () -> {
-                    byte[] octets = read(body, HttpLimits.JSON_OCTETS + 1);
-                    return call(route, arguments(route, request, octets), client);
-                });
+        // This also checks the token, before more is read.
+        client.run(new ShowCaller()).name().ifPresent(TransferClient.current()::chargeTo);
+        try (Lease lease = TransferClient.current().lease()) {
+            return call(route, arguments(route, request, readLarge(body, lease)), client);
+        }
+    }
+
+    /** Stops reading once the body is too large. */
+    private static byte[] readLarge(InputStream body, Lease lease) {
+        var octets = new ByteArrayOutputStream();
+        for (byte[] piece = read(body, HttpLimits.SMALL_JSON_OCTETS);
+                piece.length > 0;
+                piece = read(body, HttpLimits.SMALL_JSON_OCTETS)) {
+            octets.writeBytes(piece);
+            if (octets.size() > HttpLimits.JSON_OCTETS) {
+                break;
+            }
+            lease.require((long) COPIES * octets.size());
+        }
+        return octets.toByteArray();
     }
 
     /** The name of the argument for which the body is the file. */

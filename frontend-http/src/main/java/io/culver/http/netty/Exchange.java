@@ -7,7 +7,10 @@ import io.culver.http.web.Response;
 import io.culver.http.web.Site;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
+import io.culver.model.Network;
 import io.culver.model.Octets;
+import io.culver.runtime.memory.Lease;
+import io.culver.runtime.memory.TransferClient;
 import io.culver.runtime.memory.TransferMemory;
 import io.culver.runtime.schedule.Effort;
 import io.micronaut.core.io.buffer.ByteArrayBufferFactory;
@@ -30,7 +33,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.OptionalLong;
 import org.apache.commons.io.input.ProxyInputStream;
 
@@ -42,26 +44,33 @@ final class Exchange {
     private final Channel channel;
     private final HttpConnections.Connection connection;
     private final InputStream body;
-    private Optional<TransferMemory.Lease> upload = Optional.empty();
+    private final TransferClient client;
+    private final Lease upload;
     private long uploaded;
+
+    /** Whether a {@link ResponsePipe} has taken over the client, which it then closes. */
+    private boolean isStreaming;
 
     /** To be called on the thread of the connection, which owns the body until then. */
     Exchange(NettyHttpRequest<?> received, Channel channel, HttpConnections.Connection connection) {
         this.received = received;
         this.channel = channel;
         this.connection = connection;
+        client = new TransferClient(TransferMemory.OF_THIS_PROCESS, channel, this::disconnect);
+        upload = client.lease();
         this.body = new AwaitedBody(received.byteBody().toInputStream());
     }
 
     /** Blocks. */
     HttpResponse<?> answer() {
-        return Effort.of(() -> !channel.isActive()).get(this::answerInTurn);
+        return Effort.of(() -> !channel.isActive()).get(() -> client.answer(this::answerInTurn));
     }
 
     private HttpResponse<?> answerInTurn() {
         connection.working.incrementAndGet();
         try (body) {
             Request request = request();
+            client.chargeTo(Network.ofClient(request.client().getAddress()));
             return convert(
                     request.isSecure() || connection.peer.getAddress().isLoopbackAddress()
                             ? connection.site.answer(request)
@@ -74,7 +83,10 @@ final class Exchange {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } finally {
-            upload.ifPresent(TransferMemory.Lease::close);
+            upload.close();
+            if (!isStreaming) {
+                client.close();
+            }
             connection.hasProgress.set(true);
             connection.working.decrementAndGet();
         }
@@ -145,13 +157,12 @@ final class Exchange {
         if (octets.size() <= HttpLimits.DOWNLOAD_OCTETS) {
             return octets.size() == 0 ? head : head.body(octets.toArray());
         }
-        Optional<TransferMemory.Lease> lease = lease(octets.size());
-        if (lease.isEmpty()) {
+        if (!client.lease().hold(octets.size())) {
             disconnect(); // a status would say that nothing was changed
             return head;
         }
         var pieces = new Response.Streamed(out -> writeInPieces(octets.shared(), out), () -> {});
-        return stream(head.contentLength(octets.size()), new ResponsePipe(pieces, channel, lease));
+        return stream(head.contentLength(octets.size()), pieces);
     }
 
     private static void writeInPieces(byte[] octets, OutputStream out) {
@@ -168,40 +179,31 @@ final class Exchange {
         boolean isDownload =
                 !"text/event-stream".equals(head.getHeaders().get("Content-Type"))
                         || head.getHeaders().contentLength().isPresent();
-        Optional<TransferMemory.Lease> lease =
-                isDownload ? lease(HttpLimits.DOWNLOAD_OCTETS) : Optional.empty();
-        if (isDownload && lease.isEmpty()) {
+        if (isDownload && !client.lease().hold(HttpLimits.DOWNLOAD_OCTETS)) {
             streamed.end().run();
             throw TransferMemory.refusal();
         }
-        return stream(head, new ResponsePipe(streamed, channel, lease));
-    }
-
-    private Optional<TransferMemory.Lease> lease(long octets) {
-        return TransferMemory.OF_THIS_PROCESS.take(octets, this::disconnect);
+        return stream(head, streamed);
     }
 
     private void disconnect() {
         var _ = channel.close();
     }
 
-    /** Gives a large body its lease. */
+    /** Gives a large body a lease for what has arrived, and for as much again behind it. */
     private void countUploaded(int count) {
-        if (count < 0) {
-            upload.ifPresent(TransferMemory.Lease::close);
-            return;
-        }
         uploaded += count;
-        if (upload.isEmpty() && uploaded > HttpLimits.SMALL_JSON_OCTETS) {
-            upload =
-                    Optional.of(
-                            lease(HttpLimits.UPLOAD_OCTETS).orElseThrow(TransferMemory::refusal));
+        client.count(count);
+        if (uploaded > HttpLimits.SMALL_JSON_OCTETS) {
+            upload.require(Math.min(2 * uploaded, HttpLimits.UPLOAD_OCTETS));
         }
-        upload.ifPresent(it -> it.count(count));
     }
 
     /** Micronaut drops the header Content-Length of a plain stream. */
-    private static HttpResponse<?> stream(MutableHttpResponse<Object> head, InputStream octets) {
+    private HttpResponse<?> stream(MutableHttpResponse<Object> head, Response.Streamed streamed) {
+        client.doubtSpeedOf(HttpLimits.KERNEL_OCTETS);
+        InputStream octets = new ResponsePipe(streamed, channel, client);
+        isStreaming = true;
         OptionalLong length = head.getHeaders().contentLength();
         if (length.isEmpty()) {
             return head.body(octets);
@@ -220,13 +222,21 @@ final class Exchange {
         @Override
         protected void beforeRead(int count) {
             connection.working.decrementAndGet();
+            client.beginWait();
         }
 
         @Override
         protected void afterRead(int count) {
             connection.hasProgress.set(true);
             connection.working.incrementAndGet();
-            countUploaded(count);
+            if (!client.endWait()) {
+                throw TransferMemory.refusal();
+            }
+            if (count < 0) {
+                upload.close();
+            } else {
+                countUploaded(count);
+            }
         }
     }
 }

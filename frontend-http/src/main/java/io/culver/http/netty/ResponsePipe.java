@@ -3,7 +3,7 @@ package io.culver.http.netty;
 import io.culver.http.web.Response;
 import io.culver.model.Octets;
 import io.culver.runtime.RequestContext;
-import io.culver.runtime.memory.TransferMemory;
+import io.culver.runtime.memory.TransferClient;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFutureListener;
 import java.io.IOException;
@@ -12,7 +12,6 @@ import java.io.InterruptedIOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
-import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 
@@ -23,19 +22,22 @@ final class ResponsePipe extends InputStream {
     private final BlockingQueue<Octets> pieces = new ArrayBlockingQueue<>(2);
     private final Response.Streamed body;
     private final Channel channel;
-    private final Optional<TransferMemory.Lease> lease;
+    private final TransferClient client;
     private final ChannelFutureListener onClose = _ -> close();
-    private final Thread writer = Thread.ofVirtual().unstarted(RequestContext.carried(this::write));
+    private final Thread writer;
     private ByteBuffer piece = ByteBuffer.allocate(0);
     private volatile boolean isOver;
 
     /**
-     * @param lease ends with the writer
+     * @param client is closed when the writer has ended
      */
-    ResponsePipe(Response.Streamed body, Channel channel, Optional<TransferMemory.Lease> lease) {
-        this.lease = lease;
+    ResponsePipe(Response.Streamed body, Channel channel, TransferClient client) {
+        this.client = client;
         this.body = body;
         this.channel = channel;
+        writer =
+                Thread.ofVirtual()
+                        .unstarted(RequestContext.carried(() -> client.serve(this::write)));
         writer.start();
         channel.closeFuture().addListener(onClose);
     }
@@ -68,18 +70,21 @@ final class ResponsePipe extends InputStream {
                 var _ = channel.close(); // so the client knows that the body is incomplete
             }
         } finally {
-            lease.ifPresent(TransferMemory.Lease::close);
+            client.close();
             body.end().run();
         }
     }
 
     private void put(Octets octets) throws IOException {
+        client.count(octets.size());
+        client.beginWait();
         try {
             pieces.put(octets);
-            lease.ifPresent(it -> it.count(octets.size()));
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("the client has gone");
+        } finally {
+            client.endWait(); // a client that has lost its leases is being disconnected
         }
     }
 

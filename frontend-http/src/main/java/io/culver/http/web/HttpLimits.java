@@ -10,12 +10,6 @@ public final class HttpLimits {
     /** Larger arguments are read only for a valid token. */
     public static final int SMALL_JSON_OCTETS = 64 * 1024;
 
-    /** Calls with larger arguments at once: each has them in memory several times. */
-    public static final int LARGE_CALLS = 8;
-
-    /** Those of one administrator, and those of all users: slow ones must leave room for others. */
-    public static final int LARGE_CALLS_OF_CALLER = LARGE_CALLS / 2;
-
     /** Calls of one address that are refused for their token. Each costs a read of the store. */
     public static final int WRONG_TOKENS_PER_SECOND = 20;
 
@@ -45,7 +39,10 @@ public final class HttpLimits {
      */
     public static final int DOWNLOAD_OCTETS = 160 * 1024;
 
-    /** What an upload holds on its way to a mailbox node. */
+    /** More than the kernel buffers for a connection, so a slow client takes this much at once. */
+    public static final int KERNEL_OCTETS = 8 << 20;
+
+    /** What an upload holds at most on its way to a mailbox node. */
     public static final int UPLOAD_OCTETS = 320 * 1024;
 
     private HttpLimits() {}

@@ -3,11 +3,11 @@ package io.culver.http.netty;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.http.web.Response;
+import io.culver.runtime.memory.TransferClient;
 import io.netty.channel.embedded.EmbeddedChannel;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
-import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
 
@@ -31,7 +31,7 @@ class ResponsePipeTest {
         new ResponsePipe(
                         new Response.Streamed(ResponsePipeTest::writeWithoutEnd, ended::countDown),
                         channel,
-                        Optional.empty())
+                        TransferClient.current())
                 .close();
         ended.await();
 

@@ -1,6 +1,5 @@
 package io.culver.imap.grpc;
 
-import io.culver.imap.limits.ClientPace;
 import io.culver.imap.limits.FrontendLimits;
 import io.culver.imap.store.AppendSession;
 import io.culver.model.AccountId;
@@ -12,7 +11,8 @@ import io.culver.proto.ResultCodec;
 import io.culver.proto.client.AppendCall;
 import io.culver.proto.mailbox.v1.AppendResponse;
 import io.culver.proto.mailbox.v1.SinceResponse;
-import io.culver.runtime.memory.TransferMemory;
+import io.culver.runtime.memory.Lease;
+import io.culver.runtime.memory.TransferClient;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -21,7 +21,8 @@ final class GrpcAppend implements AppendSession {
     private final AccountId account;
     private final AppendCall call;
     private final Consumer<SinceResponse> onChanges;
-    private Optional<TransferMemory.Lease> lease = Optional.empty();
+    private final Lease lease = TransferClient.current().lease();
+    private long written;
 
     /**
      * @param onChanges receives the changes in the response; without a delta if it has none
@@ -39,27 +40,21 @@ final class GrpcAppend implements AppendSession {
 
     @Override
     public void begin(Flags flags, Optional<InternalDate> date, DataSize size) {
-        if (lease.isEmpty() && size.octets() > FrontendLimits.OUTPUT_WINDOW) {
-            lease =
-                    TransferMemory.OF_THIS_PROCESS.take(
-                            Math.min(2 * size.octets(), FrontendLimits.UPLOAD),
-                            ClientPace.current()::disconnect);
-            if (lease.isEmpty()) {
-                throw TransferMemory.refusal();
-            }
-        }
         call.begin(flags, date, size);
     }
 
     @Override
     public void write(byte[] octets) {
-        lease.ifPresent(it -> it.count(octets.length));
+        written += octets.length;
+        if (written > FrontendLimits.OUTPUT_WINDOW) {
+            // As much again may wait behind this piece.
+            lease.require(Math.min(2 * written, FrontendLimits.UPLOAD));
+        }
         call.write(octets);
     }
 
     @Override
     public AppendResult commit() {
-        lease.ifPresent(TransferMemory.Lease::close); // nobody may end a commit
         AppendResponse response = call.commitUnlessFiltered();
         onChanges.accept(response.getChanges());
         return ResultCodec.decode(response);
@@ -67,7 +62,7 @@ final class GrpcAppend implements AppendSession {
 
     @Override
     public void close() {
-        lease.ifPresent(TransferMemory.Lease::close);
+        lease.close();
         call.close();
     }
 }

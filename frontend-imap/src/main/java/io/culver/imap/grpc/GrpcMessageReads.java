@@ -1,7 +1,6 @@
 package io.culver.imap.grpc;
 
 import com.google.protobuf.ByteString;
-import io.culver.imap.limits.ClientPace;
 import io.culver.imap.limits.FrontendLimits;
 import io.culver.imap.store.EarlyContents;
 import io.culver.imap.store.OpenMailbox;
@@ -37,13 +36,13 @@ import io.culver.proto.mailbox.v1.MessagesGrpc;
 import io.culver.proto.mailbox.v1.MessagesGrpc.MessagesBlockingV2Stub;
 import io.culver.proto.mailbox.v1.ReadRequest;
 import io.culver.proto.mailbox.v1.UidlsRequest;
-import io.culver.runtime.memory.TransferMemory;
+import io.culver.runtime.memory.Lease;
+import io.culver.runtime.memory.TransferClient;
 import io.grpc.Channel;
 import io.grpc.stub.BlockingClientCall;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -153,7 +152,7 @@ final class GrpcMessageReads {
             List<EmailId> emails, Set<MetaPart> parts, BiConsumer<EmailId, PartialMeta> each) {
         for (int first = 0; first < emails.size(); ) {
             int most =
-                    ClientPace.current().isSlow()
+                    TransferClient.current().isSlow()
                             ? FrontendLimits.DESCRIBED_FOR_SLOW
                             : emails.size();
             List<EmailId> next = emails.subList(first, Math.min(emails.size(), first + most));
@@ -191,25 +190,17 @@ final class GrpcMessageReads {
         var unread = new UnreadRanges(accountId, mailbox, view.toStored(ranges));
         while (!unread.isDone()) {
             long buffered = unread.octets(CallLimits.STREAM_WINDOW);
-            Optional<TransferMemory.Lease> lease =
-                    buffered > FrontendLimits.READ_PIECE
-                            ? ClientPace.current()
-                                    .largerBuffers(TransferMemory.OF_THIS_PROCESS, buffered)
-                            : Optional.empty();
-            boolean readsAll = lease.isPresent() || buffered <= FrontendLimits.READ_PIECE;
-            Supplier<ReadRequest> request = readsAll ? unread::request : unread::requestPiece;
-            Runnable release = () -> lease.ifPresent(TransferMemory.Lease::close);
-            try {
+            try (Lease lease = TransferClient.current().leaseForSpeed()) {
+                boolean readsAll = buffered <= FrontendLimits.READ_PIECE || lease.hold(buffered);
+                Supplier<ReadRequest> request = readsAll ? unread::request : unread::requestPiece;
                 boolean hasEnded =
                         stream(
                                 () -> streams().read(request.get()),
                                 response -> unread.accept(response, pieces),
-                                release);
+                                lease::close);
                 if (hasEnded && readsAll) {
                     return;
                 }
-            } finally {
-                release.run();
             }
         }
     }
@@ -226,7 +217,7 @@ final class GrpcMessageReads {
      */
     private <T> boolean stream(
             Supplier<BlockingClientCall<?, T>> rest, Consumer<T> consumer, Runnable onCancel) {
-        ClientPace pace = ClientPace.current();
+        TransferClient client = TransferClient.current();
         return calls.streamUntilCancelled(
                 rest,
                 (response, cancel) -> {
@@ -235,7 +226,7 @@ final class GrpcMessageReads {
                                 cancel.run();
                                 onCancel.run();
                             };
-                    pace.write(() -> consumer.accept(response), free);
+                    client.write(() -> consumer.accept(response), free);
                 });
     }
 

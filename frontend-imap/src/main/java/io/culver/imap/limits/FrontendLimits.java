@@ -55,10 +55,10 @@ public final class FrontendLimits {
     public static final int LITERALS = 256;
 
     /**
-     * The text parts of all CATENATE commands that are held in memory, beyond {@link #LITERALS_SUM}
-     * for each message. Mail programs send new attachments in such parts. RFC 4469
+     * The text parts of one CATENATE, which are held in memory. Mail clients send new attachments
+     * in such parts. RFC 4469
      */
-    public static final int CATENATED_TEXTS = 64 * 1024 * 1024;
+    public static final int CATENATED_TEXTS = 65 * 1024 * 1024;
 
     /** The parts of one CATENATE: each part of a stored message takes three calls. RFC 4469 */
     public static final int CATENATED_PARTS = 1_000;
@@ -167,15 +167,6 @@ public final class FrontendLimits {
 
     /** What an upload holds at most: its window, and a piece on its way. */
     public static final int UPLOAD = STREAM_WINDOW + STREAM_PIECE;
-
-    /**
-     * A client is slow if Culver waits for it for this long during {@link #PACE_OCTETS}, and
-     * otherwise fast.
-     */
-    public static final Duration PACE_WAIT = Duration.ofSeconds(1);
-
-    /** More than the buffers of both kernels take at first. */
-    public static final int PACE_OCTETS = 1024 * 1024;
 
     /**
      * The octets that one FETCH may read of a message without sending them, beside 16 times its

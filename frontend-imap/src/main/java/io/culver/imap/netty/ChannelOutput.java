@@ -1,16 +1,15 @@
 package io.culver.imap.netty;
 
 import io.culver.imap.limits.ClientLimit;
-import io.culver.imap.limits.ClientPace;
 import io.culver.imap.limits.FrontendLimits;
 import io.culver.imap.limits.LimitHits;
 import io.culver.imap.session.DisconnectedException;
-import io.culver.runtime.memory.TransferMemory;
+import io.culver.runtime.memory.Lease;
+import io.culver.runtime.memory.TransferClient;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
@@ -25,29 +24,25 @@ final class ChannelOutput {
     private final Channel channel;
     private final Duration stallTimeout;
     private final LimitHits hits;
-    private final TransferMemory memory;
     private final OutputWindow window;
-    private final ClientPace pace;
+    private final TransferClient client;
 
-    /** From the first wait for a slow client to the end of the input. */
-    private Optional<TransferMemory.Lease> slow = Optional.empty();
+    /** Is held from the first wait for a slow client to the end of the input. */
+    private final Lease slow;
 
-    ChannelOutput(Channel channel, Duration stallTimeout, LimitHits hits, TransferMemory memory) {
+    ChannelOutput(Channel channel, Duration stallTimeout, LimitHits hits, TransferClient client) {
         this.channel = channel;
         this.stallTimeout = stallTimeout;
         this.hits = hits;
-        this.memory = memory;
-        window = new OutputWindow(channel, memory);
-        pace = new ClientPace(this::refuse);
+        this.client = client;
+        window = new OutputWindow(channel, client);
+        slow = client.lease();
     }
 
     /** Handles one input, which may write. */
     void during(Runnable handling) {
-        try {
-            pace.run(handling);
-        } finally {
-            slow.ifPresent(TransferMemory.Lease::close);
-            slow = Optional.empty();
+        try (slow) {
+            client.serve(handling);
         }
     }
 
@@ -79,28 +74,32 @@ final class ChannelOutput {
     /** Returns how many of these octets may be written now. */
     private int awaitRoom(int wanted) {
         if (wanted >= channel.bytesBeforeUnwritable()) {
-            window.widen(pace);
+            window.widen();
         }
         if (!channel.isWritable()) {
-            awaitClient();
+            client.beginWait();
+            try {
+                awaitClient();
+            } finally {
+                client.endWait(); // a client that has lost its leases is being disconnected
+            }
         }
         if (!channel.isActive()) {
             throw new DisconnectedException("client has disconnected");
         }
         // The event loop answers only what fits, and must never wait for itself.
         int count = channel.eventLoop().inEventLoop() ? wanted : Math.min(wanted, window.slice());
-        pace.sent(count);
-        slow.ifPresent(it -> it.count(count));
+        client.count(count);
         return count;
     }
 
     private void awaitClient() {
         long left = stallTimeout.toNanos();
-        if (!pace.isSlow()) {
-            left -= await(Math.min(left, pace.patienceNanos()));
+        if (!client.isSlow()) {
+            left -= await(Math.min(left, client.patienceNanos()));
         }
-        if (pace.isSlow() && isBlocked()) {
-            pace.freeBuffers();
+        if (client.isSlow() && isBlocked()) {
+            client.freeBuffers();
             requireLease();
         }
         left -= await(left);
@@ -111,18 +110,13 @@ final class ChannelOutput {
         }
     }
 
+    /** No refusal can be sent: the client is within a response, and does not read. */
     private void requireLease() {
-        slow = slow.or(() -> memory.forSlow(FrontendLimits.SLOW_DOWNLOAD, this::refuse));
-        if (slow.isEmpty()) {
-            refuse();
+        if (!slow.hold(FrontendLimits.SLOW_DOWNLOAD)) {
+            hits.count(ClientLimit.TRANSFER_MEMORY);
+            channel.close();
             throw new DisconnectedException("too many clients read slowly");
         }
-    }
-
-    /** No response can be sent: the client is within one, and does not read. */
-    private void refuse() {
-        hits.count(ClientLimit.TRANSFER_MEMORY);
-        channel.close();
     }
 
     private boolean isBlocked() {
@@ -146,17 +140,10 @@ final class ChannelOutput {
         } finally {
             lock.unlock();
         }
-        pace.waited(nanos - left);
         return nanos - left;
     }
 
-    /** Must be called when the channel was closed. */
-    void closed() {
-        window.narrow();
-        wake();
-    }
-
-    /** Must be called when the channel has become writable. */
+    /** Must be called when the channel has become writable, or was closed. */
     void wake() {
         lock.lock();
         try {

@@ -13,7 +13,7 @@ import io.culver.imap.protocol.Status;
 import io.culver.imap.session.Input;
 import io.culver.imap.wire.Frame;
 import io.culver.imap.wire.FrameOctets;
-import io.culver.runtime.memory.TransferMemory;
+import io.culver.runtime.memory.TransferClient;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
@@ -45,11 +45,10 @@ final class FrameDecoder extends ByteToMessageDecoder {
     private final Duration stallTimeout;
     private final LimitHits hits;
     private final FramingLimits limitsAfterLogin;
+    private final LongCommands longCommands;
 
     /** The state of every line, so that a line costs no allocation. */
     private final FramingState.Line line = new FramingState.Line();
-
-    private final LongCommands longCommands = new LongCommands(TransferMemory.OF_THIS_PROCESS);
 
     private FramingLimits limits = FramingLimits.BEFORE_LOGIN;
     private FramingState state = FramingState.FirstOctet.INSTANCE;
@@ -85,7 +84,9 @@ final class FrameDecoder extends ByteToMessageDecoder {
             BooleanSupplier isSettled,
             UploadConfig uploads,
             Duration stallTimeout,
-            LimitHits hits) {
+            LimitHits hits,
+            TransferClient client) {
+        this.longCommands = new LongCommands(client);
         this.limitsAfterLogin = FramingLimits.afterLogin(uploads);
         this.grammar = grammar;
         this.isQueueFull = isQueueFull;
@@ -167,7 +168,6 @@ final class FrameDecoder extends ByteToMessageDecoder {
     @Override
     public void channelInactive(ChannelHandlerContext context) throws Exception {
         close();
-        longCommands.close();
         super.channelInactive(context);
     }
 
@@ -214,14 +214,14 @@ final class FrameDecoder extends ByteToMessageDecoder {
             obstacle = Obstacle.PENDING_LOGIN;
             return;
         }
-        boolean needsRoom = beginsLongCommand(length);
+        boolean needsRoom = longCommands.isAdmitted() || beginsLongCommand(length);
         if (needsRoom && longCommands.mustWait()) {
             obstacle = Obstacle.LONG_COMMAND;
             return;
         }
         obstacle = Obstacle.NONE;
         Optional<Status> error =
-                needsRoom && !longCommands.admit(context.channel())
+                needsRoom && !longCommands.admit(length)
                         ? Optional.of(
                                 new Status(
                                         Status.Kind.NO,
@@ -242,7 +242,6 @@ final class FrameDecoder extends ByteToMessageDecoder {
     private boolean beginsLongCommand(int length) {
         return !limits.isBeforeLogin()
                 && limits.isExceeded(command, length)
-                && !longCommands.isAdmitted()
                 && !command.isRejected()
                 && command.message() == null
                 && grammar.dialect().equals(Dialect.IMAP);

@@ -2,6 +2,7 @@ package io.culver.imap.netty;
 
 import io.culver.imap.admission.AdmissionControl;
 import io.culver.imap.admission.ClientAddress;
+import io.culver.imap.limits.ClientLimit;
 import io.culver.imap.limits.FrontendLimits;
 import io.culver.imap.limits.LimitHits;
 import io.culver.imap.limits.Timeouts;
@@ -9,8 +10,11 @@ import io.culver.imap.protocol.Status;
 import io.culver.imap.session.ClientChannel;
 import io.culver.imap.session.Input;
 import io.culver.imap.session.InputHandler;
+import io.culver.model.AccountId;
+import io.culver.model.Network;
 import io.culver.model.Octets;
 import io.culver.proto.log.LogFacts;
+import io.culver.runtime.memory.TransferClient;
 import io.culver.runtime.memory.TransferMemory;
 import io.culver.runtime.schedule.Effort;
 import io.netty.buffer.Unpooled;
@@ -51,6 +55,7 @@ final class ImapConnection extends ChannelInboundHandlerAdapter
     private final boolean isImplicitTls;
     private final InputHandler handler;
     private final FrameDecoder decoder;
+    private final TransferClient transfers;
     private final ChannelOutput output;
     private final InputQueue queue;
     private final ConnectionTimers timers;
@@ -90,6 +95,8 @@ final class ImapConnection extends ChannelInboundHandlerAdapter
         this.reading =
                 new ReadControl(
                         channel, queue, it -> handler.isReady(it, channel.bytesBeforeUnwritable()));
+        this.transfers =
+                new TransferClient(TransferMemory.OF_THIS_PROCESS, network(), this::loseMemory);
         this.decoder =
                 new FrameDecoder(
                         server.sessions().grammar(),
@@ -97,9 +104,9 @@ final class ImapConnection extends ChannelInboundHandlerAdapter
                         this::isSettled,
                         server.uploads(),
                         timeouts.stall(),
-                        hits);
-        this.output =
-                new ChannelOutput(channel, timeouts.stall(), hits, TransferMemory.OF_THIS_PROCESS);
+                        hits,
+                        transfers);
+        this.output = new ChannelOutput(channel, timeouts.stall(), hits, transfers);
         this.layers = new TransportLayers(channel, server, decoder);
         this.disconnects = new DisconnectProbe(channel, layers);
         this.timers =
@@ -109,6 +116,16 @@ final class ImapConnection extends ChannelInboundHandlerAdapter
                         this::interrupt,
                         queue::isBusy,
                         server.clock());
+    }
+
+    private Network network() {
+        return Network.ofClient(client.current().getAddress());
+    }
+
+    /** No refusal can be sent, because the client is within a command or a response. */
+    private void loseMemory() {
+        server.sessions().hits().count(ClientLimit.TRANSFER_MEMORY);
+        channel.close();
     }
 
     /** Adds the handlers to the channel's pipeline. */
@@ -159,6 +176,8 @@ final class ImapConnection extends ChannelInboundHandlerAdapter
             if (line.changesTransport()) {
                 channel.eventLoop().execute(this::continueAfterTransportChange);
             }
+        } else if (input instanceof Input.Disconnected && !channel.isActive()) {
+            transfers.close(); // not earlier: an upload that has arrived is still stored
         }
         reading.resumeIfRoom();
     }
@@ -219,7 +238,7 @@ final class ImapConnection extends ChannelInboundHandlerAdapter
     @Override
     public void channelInactive(ChannelHandlerContext context) {
         timers.stop();
-        output.closed();
+        output.wake();
         server.unauthenticated().remove(this);
         disconnects.closed();
         queue.interrupt(new Input.Disconnected());
@@ -296,12 +315,13 @@ final class ImapConnection extends ChannelInboundHandlerAdapter
         if (!isTrusted && handler.isLoggedIn()) {
             isTrusted = true;
             // Before the client reads that it is logged in: it may send a large message next.
-            int user = handler.userHash();
+            AccountId user = handler.user().orElseThrow();
+            transfers.chargeTo(user);
             channel.eventLoop().execute(() -> trust(user));
         }
     }
 
-    private void trust(int user) {
+    private void trust(AccountId user) {
         server.unauthenticated().remove(this);
         decoder.trust();
         if (server.sessions().grammar().dialect().isLineByLine()) {
@@ -310,7 +330,7 @@ final class ImapConnection extends ChannelInboundHandlerAdapter
             channel.pipeline()
                     .addLast(new FlushConsolidationHandler(FrontendLimits.QUEUED_COMMANDS, true));
         }
-        timers.loggedIn(user);
+        timers.loggedIn(user.value().hashCode());
         channel.pipeline().fireUserEventTriggered(Resume.READING);
     }
 
@@ -331,6 +351,7 @@ final class ImapConnection extends ChannelInboundHandlerAdapter
     @Override
     public void returnToUnauthenticated() {
         isTrusted = false;
+        transfers.chargeTo(network());
         onEventLoop(() -> {
             if (channel.isActive()) {
                 decoder.revokeTrust();

@@ -9,6 +9,7 @@ import io.culver.imap.session.DisconnectedException;
 import io.culver.imap.wire.Frame;
 import io.culver.imap.wire.LiteralStream;
 import io.culver.model.DataSize;
+import io.culver.runtime.memory.TransferClient;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -103,6 +104,7 @@ final class IncomingLiteral implements LiteralStream {
             if (piece != null) {
                 boolean wasFull = isFull();
                 waiting -= piece.length;
+                TransferClient.current().count(piece.length);
                 if (wasFull && !isFull()) {
                     control.resume();
                 }
@@ -136,6 +138,12 @@ final class IncomingLiteral implements LiteralStream {
     }
 
     private void await(BooleanSupplier condition) {
+        if (condition.getAsBoolean()) {
+            return;
+        }
+        TransferClient client = TransferClient.current();
+        client.beginWait();
+        boolean isEnded;
         try {
             isAwaited = true;
             silentSince = control.nanoTime();
@@ -154,6 +162,10 @@ final class IncomingLiteral implements LiteralStream {
             throw new DisconnectedException("interrupted");
         } finally {
             isAwaited = false;
+            isEnded = !client.endWait();
+        }
+        if (isEnded) {
+            throw new DisconnectedException("client has lost its memory");
         }
     }
 

@@ -2,28 +2,31 @@ package io.culver.imap.netty;
 
 import io.culver.imap.limits.FrontendLimits;
 import io.culver.imap.wire.FrameOctets;
-import io.culver.runtime.memory.TransferMemory;
+import io.culver.runtime.memory.Lease;
+import io.culver.runtime.memory.TransferClient;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import java.util.Objects;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The memory for a connection's commands that list very many messages. Each has a lease from its
- * 64th KiB until it has run, and a connection has one at a time. Confined to the event loop, but
- * leases end on any thread.
+ * The memory for a connection's commands that list very many messages. From its 64th KiB until it
+ * has run, each has a lease for what has arrived of it. A connection has one at a time. Confined to
+ * the event loop, but a command ends on any thread.
  */
 final class LongCommands {
     /** The buffer of the socket, the line, and the parsed set. */
-    private static final long OCTETS = 3L * FrontendLimits.LINE_WITH_SETS;
+    private static final int COPIES = 3;
 
-    private final TransferMemory memory;
-    private volatile TransferMemory.@Nullable Lease arriving;
-    private volatile TransferMemory.@Nullable Lease running;
+    private final TransferClient client;
+    private @Nullable Lease arriving;
+    private volatile @Nullable Lease running;
 
-    LongCommands(TransferMemory memory) {
-        this.memory = memory;
+    /** The octets of the arriving command's complete lines. */
+    private long lines;
+
+    LongCommands(TransferClient client) {
+        this.client = client;
     }
 
     /** Whether the arriving command may be long. */
@@ -36,19 +39,16 @@ final class LongCommands {
         return running != null;
     }
 
-    /**
-     * Returns false if there is no room. A client that takes too long to send the rest may be
-     * disconnected for others.
-     */
-    boolean admit(Channel channel) {
-        arriving = memory.take(OCTETS, () -> disconnectIfArriving(channel)).orElse(null);
-        return arriving != null;
-    }
-
-    private void disconnectIfArriving(Channel channel) {
-        if (arriving != null) {
-            var _ = channel.close();
+    /** Admits the arriving command with this much of its current line, if there is room. */
+    boolean admit(int octets) {
+        if (arriving == null) {
+            arriving = client.lease();
+            lines = 0;
+        } else {
+            client.endWait();
         }
+        client.beginWait(); // for the rest of the command
+        return arriving.hold(COPIES * (lines + octets));
     }
 
     /**
@@ -64,13 +64,14 @@ final class LongCommands {
     FrameOctets read(ByteBuf in, int count, Channel channel) {
         byte[] octets = new byte[count];
         in.readBytes(octets);
-        TransferMemory.Lease lease = Objects.requireNonNull(arriving);
+        lines += count;
+        Lease lease = Objects.requireNonNull(arriving);
         return new FrameOctets(octets, count, () -> endRunning(lease, channel));
     }
 
-    private void endRunning(TransferMemory.Lease lease, Channel channel) {
-        lease.close();
+    private void endRunning(Lease lease, Channel channel) {
         if (lease.equals(running)) {
+            lease.close();
             running = null;
             channel.eventLoop()
                     .execute(() -> channel.pipeline().fireUserEventTriggered(Resume.READING));
@@ -80,6 +81,7 @@ final class LongCommands {
     /** The arriving command is passed on to the session. */
     void handOver() {
         if (arriving != null) {
+            client.endWait();
             running = arriving;
             arriving = null;
         }
@@ -87,12 +89,10 @@ final class LongCommands {
 
     /** The arriving command will not run. */
     void drop() {
-        Optional.ofNullable(arriving).ifPresent(TransferMemory.Lease::close);
-        arriving = null;
-    }
-
-    void close() {
-        drop();
-        Optional.ofNullable(running).ifPresent(TransferMemory.Lease::close);
+        if (arriving != null) {
+            client.endWait();
+            arriving.close();
+            arriving = null;
+        }
     }
 }

@@ -1,18 +1,16 @@
 package io.culver.imap.netty;
 
-import io.culver.imap.limits.ClientPace;
 import io.culver.imap.limits.FrontendLimits;
-import io.culver.runtime.memory.TransferMemory;
+import io.culver.runtime.memory.Lease;
+import io.culver.runtime.memory.TransferClient;
 import io.netty.channel.Channel;
 import io.netty.channel.WriteBufferWaterMark;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * How many unsent octets a channel may have. The window is narrow, and widens for a second at a
- * time. Its lease ends only when the octets have been sent. Thread-safe.
+ * How many unsent octets a channel may have. The window is narrow, unless a command fills it and
+ * its client is not slow. Then it widens by one step, and by another for a fast client. After a
+ * second it narrows again, so that an idle connection holds no lease. Thread-safe.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // the task is never cancelled
 final class OutputWindow {
@@ -20,78 +18,68 @@ final class OutputWindow {
             new WriteBufferWaterMark(
                     FrontendLimits.OUTPUT_WINDOW / 2, FrontendLimits.OUTPUT_WINDOW);
 
+    private enum State {
+        /** The window has no lease. */
+        NARROW,
+        WIDE,
+        WIDEST,
+
+        /** The window is narrow again, but keeps its lease until the octets have been sent. */
+        DRAINING
+    }
+
     private final Channel channel;
-    private final TransferMemory memory;
-    private final List<TransferMemory.Lease> leases = new ArrayList<>(0);
+    private final TransferClient client;
+    private final Lease lease;
+    private volatile State state = State.NARROW;
 
-    /** The window that the leases cover. */
-    private int leased;
-
-    private volatile boolean isWide;
-
-    OutputWindow(Channel channel, TransferMemory memory) {
+    OutputWindow(Channel channel, TransferClient client) {
         this.channel = channel;
-        this.memory = memory;
+        this.client = client;
+        lease = client.leaseForSpeed();
     }
 
     /** The most octets to write at once. */
     int slice() {
+        boolean isWide = state == State.WIDE || state == State.WIDEST;
         return isWide ? FrontendLimits.READ_PIECE : FrontendLimits.OUTPUT_WINDOW;
     }
 
     /** Widens a full window by one step, if the client's pace and the memory allow it. */
-    synchronized void widen(ClientPace pace) {
-        if (pace.isSlow() || !channel.isActive()) {
-            return;
-        }
-        if (leases.isEmpty()) {
-            if (!lease(pace, FrontendLimits.WIDE_OUTPUT_WINDOW, FrontendLimits.READ_PIECE)) {
-                return;
+    synchronized void widen() {
+        if (state == State.NARROW) {
+            if (channel.isActive() && resize(FrontendLimits.WIDE_OUTPUT_WINDOW)) {
+                state = State.WIDE;
+                narrowSoon();
             }
-            narrowSoon();
-        } else if (isWide && !takesWidest(pace)) {
-            return;
+        } else if (state != State.WIDEST
+                && client.isFast()
+                && resize(FrontendLimits.WIDEST_OUTPUT_WINDOW)) {
+            state = State.WIDEST;
         }
-        isWide = true;
-        channel.config().setWriteBufferWaterMark(new WriteBufferWaterMark(leased / 4, leased));
     }
 
-    private boolean takesWidest(ClientPace pace) {
-        return pace.isFast()
-                && leased < FrontendLimits.WIDEST_OUTPUT_WINDOW
-                && lease(pace, FrontendLimits.WIDEST_OUTPUT_WINDOW, 0);
-    }
-
-    /**
-     * @param beyond the octets by which a write may exceed the window, unless an earlier lease
-     *     covers them
-     */
-    private boolean lease(ClientPace pace, int window, int beyond) {
-        Optional<TransferMemory.Lease> more = pace.largerBuffers(memory, window - leased + beyond);
-        if (more.isPresent()) {
-            leases.add(more.get());
-            leased = window;
+    /** The last write can exceed the window by a slice, so the lease covers that, too. */
+    private boolean resize(int window) {
+        boolean hasRoom = lease.hold(window + FrontendLimits.READ_PIECE);
+        if (hasRoom) {
+            channel.config().setWriteBufferWaterMark(new WriteBufferWaterMark(window / 4, window));
         }
-        return more.isPresent();
+        return hasRoom;
     }
 
     private void narrowSoon() {
         channel.eventLoop().schedule(this::narrow, 1, TimeUnit.SECONDS);
     }
 
-    /** Also to be called when the channel was closed. */
     synchronized void narrow() {
-        if (leases.isEmpty()) {
-            return;
-        }
-        isWide = false;
         channel.config().setWriteBufferWaterMark(NARROW);
         if (channel.isActive() && channel.bytesBeforeUnwritable() == 0) {
+            state = State.DRAINING;
             narrowSoon();
         } else {
-            leases.forEach(TransferMemory.Lease::close);
-            leases.clear();
-            leased = 0;
+            state = State.NARROW;
+            lease.close();
         }
     }
 }

@@ -11,6 +11,7 @@ import io.culver.imap.protocol.Session;
 import io.culver.imap.protocol.State;
 import io.culver.imap.protocol.Status;
 import io.culver.imap.wire.ResponseWriter;
+import io.culver.model.AccountId;
 import io.culver.runtime.schedule.Effort;
 import java.util.Optional;
 
@@ -59,11 +60,10 @@ public final class InputHandler {
         return session.isLoggedIn();
     }
 
-    /** The same in all processes, and evenly spread over users. */
-    public int userHash() {
+    public Optional<AccountId> user() {
         return session.state() instanceof State.LoggedIn it
-                ? it.account().identity().account().value().hashCode()
-                : 0;
+                ? Optional.of(it.account().identity().account())
+                : Optional.empty();
     }
 
     /** Whether {@link #on} will wait for nothing, if this many octets can be written at once. */

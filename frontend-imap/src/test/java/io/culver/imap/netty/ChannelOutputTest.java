@@ -3,15 +3,16 @@ package io.culver.imap.netty;
 import static io.culver.testkit.Eventually.eventually;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.culver.imap.limits.ClientPace;
 import io.culver.imap.limits.FrontendLimits;
 import io.culver.imap.limits.LimitHits;
 import io.culver.imap.session.DisconnectedException;
 import io.culver.model.DataSize;
+import io.culver.runtime.memory.TransferClient;
 import io.culver.runtime.memory.TransferMemory;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.netty.bootstrap.Bootstrap;
@@ -43,7 +44,8 @@ class ChannelOutputTest {
     private final EventLoopGroup loop =
             new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
     private final TransferMemory memory =
-            new TransferMemory(DataSize.ofMebibytes(8), System::nanoTime);
+            new TransferMemory(DataSize.ofMebibytes(4), DataSize.ofMebibytes(2), System::nanoTime);
+    private final TransferClient other = new TransferClient(memory, "other", () -> {});
     private final CountDownLatch freed = new CountDownLatch(1);
 
     @AfterEach
@@ -76,10 +78,10 @@ class ChannelOutputTest {
                         channel,
                         FrontendLimits.STALL,
                         new LimitHits(new SimpleMeterRegistry()),
-                        memory);
+                        new TransferClient(memory, "phone", () -> {}));
         output.set(out);
         Runnable writing =
-                () -> ClientPace.current().write(() -> out.write(response), freed::countDown);
+                () -> TransferClient.current().write(() -> out.write(response), freed::countDown);
         var task = new FutureTask<>(() -> out.during(writing), true);
         Thread.startVirtualThread(task);
         return task;
@@ -100,19 +102,37 @@ class ChannelOutputTest {
 
             assertTrue(writing.get());
             assertEquals(0, memory.used());
-            eventually(() -> memory.forSpeed(2 << 20, true).isPresent());
+            eventually(() -> other.leaseForSpeed().hold(512 << 10));
         }
     }
 
     @Test
     void aSlowClientBeyondTheBudgetIsDisconnected() throws IOException {
-        try (var client = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-                var _ = memory.forSlow(memory.limit(), () -> {}).orElseThrow()) {
+        try (var client = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            other.lease().require(memory.limit());
             ExecutionException failure =
                     assertThrows(ExecutionException.class, writeTo(client)::get);
 
             assertInstanceOf(DisconnectedException.class, failure.getCause());
             assertEquals(1, memory.refusals());
+        }
+    }
+
+    @Test
+    void aSlowClientTakesThePlaceOfASilentUserWhoHoldsTheWholeBudget()
+            throws IOException, InterruptedException, ExecutionException {
+        other.lease().require(memory.limit());
+        other.beginWait();
+        try (var client = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            FutureTask<Boolean> writing = writeTo(client);
+            eventually(() -> memory.used() == FrontendLimits.SLOW_DOWNLOAD);
+
+            try (Socket socket = client.accept()) {
+                assertArrayEquals(response, socket.getInputStream().readNBytes(response.length));
+            }
+
+            assertTrue(writing.get());
+            assertFalse(other.endWait());
         }
     }
 }

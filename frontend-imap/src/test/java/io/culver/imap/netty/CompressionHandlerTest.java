@@ -10,6 +10,7 @@ import io.culver.imap.limits.LimitHits;
 import io.culver.imap.limits.UploadConfig;
 import io.culver.imap.protocol.Grammar;
 import io.culver.imap.session.Input;
+import io.culver.runtime.memory.TransferClient;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
@@ -44,7 +45,8 @@ class CompressionHandlerTest {
                     () -> true,
                     UploadConfig.STANDARD,
                     FrontendLimits.STALL,
-                    new LimitHits(new SimpleMeterRegistry()));
+                    new LimitHits(new SimpleMeterRegistry()),
+                    TransferClient.current());
     private final EmbeddedChannel channel =
             new EmbeddedChannel(new CompressionHandler(decoder, Unpooled.EMPTY_BUFFER), decoder);
 

@@ -24,6 +24,7 @@ import io.culver.imap.wire.ArgumentReader;
 import io.culver.imap.wire.Frame;
 import io.culver.imap.wire.LiteralStream;
 import io.culver.imap.wire.ResponseWriter;
+import io.culver.runtime.memory.TransferClient;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
@@ -51,7 +52,8 @@ class FrameDecoderTest {
                     () -> isSettled,
                     UploadConfig.STANDARD,
                     FrontendLimits.STALL,
-                    new LimitHits(meters));
+                    new LimitHits(meters),
+                    TransferClient.current());
     private final EmbeddedChannel channel = new EmbeddedChannel(decoder);
 
     /** A command that contains messages. */

@@ -5,6 +5,7 @@ import io.culver.imap.limits.LimitHits;
 import io.culver.imap.limits.UploadConfig;
 import io.culver.imap.protocol.Grammar;
 import io.culver.imap.session.Input;
+import io.culver.runtime.memory.TransferClient;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
@@ -36,7 +37,8 @@ public final class FramingFuzz {
                         () -> true,
                         UploadConfig.STANDARD,
                         FrontendLimits.STALL,
-                        new LimitHits(new SimpleMeterRegistry()));
+                        new LimitHits(new SimpleMeterRegistry()),
+                        TransferClient.current());
         if (isTrusted) {
             decoder.trust();
         }

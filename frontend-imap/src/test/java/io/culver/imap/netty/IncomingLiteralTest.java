@@ -15,6 +15,7 @@ import io.culver.imap.protocol.Grammar;
 import io.culver.imap.session.DisconnectedException;
 import io.culver.imap.session.Input;
 import io.culver.imap.wire.LiteralStream;
+import io.culver.runtime.memory.TransferClient;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
@@ -39,7 +40,8 @@ class IncomingLiteralTest {
                     () -> true,
                     UploadConfig.STANDARD,
                     Duration.ofSeconds(60),
-                    new LimitHits(new SimpleMeterRegistry()));
+                    new LimitHits(new SimpleMeterRegistry()),
+                    TransferClient.current());
     private final EmbeddedChannel channel = new EmbeddedChannel(decoder);
     private final List<Integer> pieces = new CopyOnWriteArrayList<>();
     private final CompletableFuture<Long> waits = new CompletableFuture<>();

@@ -12,6 +12,7 @@ import io.culver.imap.protocol.Grammar;
 import io.culver.imap.session.Input;
 import io.culver.imap.wire.ArgumentReader;
 import io.culver.imap.wire.Frame;
+import io.culver.runtime.memory.TransferClient;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -56,7 +57,8 @@ class ParsingCostTest {
                     () -> true,
                     UploadConfig.STANDARD,
                     FrontendLimits.STALL,
-                    new LimitHits(new SimpleMeterRegistry()));
+                    new LimitHits(new SimpleMeterRegistry()),
+                    TransferClient.current());
 
     private final EmbeddedChannel channel = new EmbeddedChannel(decoder, new LastInput());
     private final ByteBuf octets = Unpooled.directBuffer();

@@ -63,13 +63,8 @@ public final class JmapLimits {
      */
     static final Duration COMPUTING = Duration.ofSeconds(30);
 
-    /** Requests that take more need a turn. */
-    static final int SMALL_OCTETS = 1 << 20;
-
-    /** Such turns; a user has one at a time. */
-    static final int LARGE_REQUESTS = 4;
-
-    static final Duration TURN_WAIT = Duration.ofSeconds(10);
+    /** A request leases its memory in steps of this size, and needs no lease below the first. */
+    static final int LEASE_STEP = 64 << 10;
 
     /** Of one object, such as header fields. */
     static final int PROPERTIES = 200;

@@ -6,12 +6,13 @@ import io.culver.model.AccountId;
 import io.culver.model.Computing;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
+import io.culver.runtime.memory.Lease;
+import io.culver.runtime.memory.TransferClient;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import tools.jackson.databind.JsonNode;
 
-/** Bounds the requests of each user, and the heap that all take. Thread-safe. */
+/** Bounds the requests of each user, and leases the heap that each takes. Thread-safe. */
 public final class RequestRooms {
     /** The heap of a value beside its text. */
     private static final int NODE_OCTETS = 32;
@@ -19,63 +20,59 @@ public final class RequestRooms {
     /** Values that are made in well under a millisecond. */
     private static final int BETWEEN_PAUSES = 32;
 
-    private final Semaphore large = new Semaphore(JmapLimits.LARGE_REQUESTS, true);
-
-    /** Has a user for as long as a request refers to their turns. */
-    private final LoadingCache<AccountId, Turns> users =
+    /** Has a user for as long as a request refers to their counts. */
+    private final LoadingCache<AccountId, Counts> users =
             Caffeine.newBuilder()
                     .weakValues()
                     .build(_ ->
-                            new Turns(
+                            new Counts(
                                     new Semaphore(JmapLimits.REQUESTS),
-                                    new Semaphore(1, true),
                                     new Semaphore(JmapLimits.STREAMS),
                                     new Semaphore(JmapLimits.UPLOADS)));
 
-    private record Turns(
-            Semaphore requests, Semaphore large, Semaphore streams, Semaphore uploads) {}
+    private record Counts(Semaphore requests, Semaphore streams, Semaphore uploads) {}
 
     /** Fails with a {@link RequestError} if the user has too many requests. */
     public Room enter(AccountId user) {
-        Turns turns = users.get(user);
-        if (!turns.requests.tryAcquire()) {
+        Counts counts = users.get(user);
+        if (!counts.requests.tryAcquire()) {
             throw RequestError.limit("maxConcurrentRequests");
         }
-        return new Room(turns);
+        return new Room(counts);
     }
 
-    /** The same for a response that is streamed. Returns what ends it. */
+    /** The same for a response that is streamed. Recounts what ends it. */
     public Runnable beginStream(AccountId user) {
-        Turns turns = users.get(user);
-        if (!turns.streams.tryAcquire()) {
+        Counts counts = users.get(user);
+        if (!counts.streams.tryAcquire()) {
             throw new RequestError(429, "The user has too many streams and downloads");
         }
-        return () -> turns.streams.release();
+        return () -> counts.streams.release();
     }
 
     /** The same for an upload. */
     public Runnable beginUpload(AccountId user) {
-        Turns turns = users.get(user);
-        if (!turns.uploads.tryAcquire()) {
+        Counts counts = users.get(user);
+        if (!counts.uploads.tryAcquire()) {
             throw RequestError.limit("maxConcurrentUpload").withStatus(429);
         }
-        return () -> turns.uploads.release();
+        return () -> counts.uploads.release();
     }
 
     /** What one request holds. For one thread. */
     public final class Room implements AutoCloseable {
-        private final Turns user;
+        private final Counts user;
+        private final Lease lease = TransferClient.current().lease();
         private long used;
         private int takings;
-        private boolean isLarge;
 
-        private Room(Turns user) {
+        private Room(Counts user) {
             this.user = user;
         }
 
         /**
-         * Counts octets. Fails with {@code TOO_BIG}, or with {@code UNAVAILABLE} if it gets no
-         * turn.
+         * Counts octets. Fails with {@code TOO_BIG}, or with {@code UNAVAILABLE} if there is no
+         * memory.
          */
         public void take(long octets) {
             if (++takings % BETWEEN_PAUSES == 0) {
@@ -87,16 +84,8 @@ public final class RequestRooms {
                         MailError.TOO_BIG,
                         "The response would exceed 32 MiB: request fewer objects or shorter texts");
             }
-            if (used > JmapLimits.SMALL_OCTETS && !isLarge) {
-                await(user.large);
-                try {
-                    await(large);
-                } catch (MailException refusal) {
-                    user.large.release();
-                    throw refusal;
-                }
-                isLarge = true;
-            }
+            // A body is there once more as it is parsed, and a response as it is written.
+            lease.require(2 * (used - used % JmapLimits.LEASE_STEP));
         }
 
         /** Whether a few more hostile fields would make the request fail. */
@@ -129,21 +118,7 @@ public final class RequestRooms {
         @Override
         public void close() {
             user.requests.release();
-            if (isLarge) {
-                user.large.release();
-                large.release();
-            }
+            lease.close();
         }
-    }
-
-    private static void await(Semaphore turns) {
-        try {
-            if (turns.tryAcquire(JmapLimits.TURN_WAIT.toMillis(), TimeUnit.MILLISECONDS)) {
-                return;
-            }
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-        }
-        throw new MailException(MailError.UNAVAILABLE, "Too many large requests at once");
     }
 }

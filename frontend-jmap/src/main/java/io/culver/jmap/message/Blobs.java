@@ -19,7 +19,8 @@ import io.culver.model.Span;
 import io.culver.model.email.EmailRow;
 import io.culver.model.email.Piecewise;
 import io.culver.runtime.memory.HeapShare;
-import io.culver.runtime.memory.TransferMemory;
+import io.culver.runtime.memory.Lease;
+import io.culver.runtime.memory.TransferClient;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -63,28 +64,16 @@ public final class Blobs {
 
     private static final Parts NEW_PARTS = (_, find) -> find.get();
     private final UserServices user;
-    private final LargePieces large;
+
+    /** Covers the large piece that was read last. It ends with the request's client. */
+    private final Lease largePiece = TransferClient.current().leaseForSpeed();
+
     private long left;
 
     /** Reads at most this many octets in all, and then fails with {@code TOO_BIG}. */
     public Blobs(UserServices user, long most) {
-        this(user, most, Optional.empty());
-    }
-
-    private Blobs(UserServices user, long most, Optional<TransferMemory> memory) {
         this.user = user;
         left = most;
-        large = new LargePieces(memory);
-    }
-
-    /** For one download, after which {@link #release} must be called. */
-    public static Blobs forDownload(UserServices user, TransferMemory memory) {
-        return new Blobs(user, Long.MAX_VALUE, Optional.of(memory));
-    }
-
-    /** Ends the lease for what was read last. */
-    public void release() {
-        large.close();
     }
 
     public static String idOf(EmailId email) {
@@ -200,7 +189,8 @@ public final class Blobs {
     private BlobOctets stored(AccountEmails account, EmailRow email) {
         var contents = new EmailContents(account, List.of(email));
         return new BlobOctets.Stored(
-                span -> counted(contents.stream(email, span, large)), new Span(0, email.size()));
+                span -> counted(contents.stream(email, span, largePiece)),
+                new Span(0, email.size()));
     }
 
     private static Optional<BodyPart> structure(AccountEmails account, EmailRow email) {

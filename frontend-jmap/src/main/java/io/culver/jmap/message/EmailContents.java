@@ -15,9 +15,9 @@ import io.culver.model.Span;
 import io.culver.model.email.EmailRow;
 import io.culver.model.email.NearbyReads;
 import io.culver.model.email.Piecewise;
+import io.culver.runtime.memory.Lease;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -40,10 +40,8 @@ public final class EmailContents {
     /** What one further call reads. */
     private static final int WINDOW = 256 << 10;
 
-    /** The same for a client that needs longer than {@link #SLOW_CLIENT} to take it. */
-    static final int SLOW_WINDOW = 64 << 10;
-
-    private static final Duration SLOW_CLIENT = Duration.ofMillis(250);
+    /** The same for a download that gets no lease for more, as for a slow client. */
+    private static final int SMALL_WINDOW = 64 << 10;
 
     private final AccountEmails account;
     private final Set<MetaPart> parts;
@@ -125,40 +123,37 @@ public final class EmailContents {
     }
 
     /**
-     * As {@link #open}, for a download. While its client is slow, each call reads little, as that
-     * waits in memory.
+     * As {@link #open}, for a download. Each piece waits in memory until the client has taken it,
+     * so a large one needs a lease.
      */
-    InputStream stream(EmailRow email, Span span, LargePieces large) {
-        return new Piecewise(new Download(email, span, large));
+    InputStream stream(EmailRow email, Span span, Lease lease) {
+        return new Piecewise(new Download(email, span, lease));
     }
 
     /** Returns the pieces of a span. */
     private final class Download implements IntFunction<byte[]> {
         private final EmailRow email;
-        private final LargePieces large;
+        private final Lease lease;
         private final long end;
         private long at;
-        private long lastRead = System.nanoTime();
-        private int window = SLOW_WINDOW / 2;
+        private int window = SMALL_WINDOW / 2;
 
-        Download(EmailRow email, Span span, LargePieces large) {
+        Download(EmailRow email, Span span, Lease lease) {
             this.email = email;
-            this.large = large;
+            this.lease = lease;
             at = span.offset();
             end = span.end();
         }
 
         @Override
         public byte[] apply(int index) {
-            boolean isSlow = System.nanoTime() - lastRead > SLOW_CLIENT.toNanos();
-            window = isSlow ? SLOW_WINDOW : Math.min(2 * window, WINDOW);
-            if (!large.allow(window > SLOW_WINDOW ? Math.min(window, end - at) : 0, isSlow)) {
-                window = SLOW_WINDOW;
+            lease.close(); // the last piece was taken, and the client may have become slow
+            window = (int) Math.min(Math.min(2 * window, WINDOW), end - at);
+            if (window > SMALL_WINDOW && !lease.hold(window)) {
+                window = SMALL_WINDOW;
             }
-            byte[] piece =
-                    at == end ? new byte[0] : read(email, new Span(at, Math.min(window, end - at)));
+            byte[] piece = window == 0 ? new byte[0] : read(email, new Span(at, window));
             at += piece.length;
-            lastRead = System.nanoTime();
             return piece;
         }
     }

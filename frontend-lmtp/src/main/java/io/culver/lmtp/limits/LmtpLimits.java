@@ -42,9 +42,6 @@ public final class LmtpLimits {
     /** Octets of a message that are held in memory; the rest is in a file. */
     public static final int IN_MEMORY = 256 * 1024;
 
-    /** The heap that each of those octets takes, with its copies. */
-    public static final int COPIES_IN_MEMORY = 3;
-
     /** Octets that are received at once: most messages are shorter. */
     public static final int RECEIVED = 64 * 1024;
 

@@ -11,7 +11,11 @@ import io.culver.lmtp.protocol.RefusedException;
 import io.culver.lmtp.protocol.Reply;
 import io.culver.lmtp.store.Content;
 import io.culver.model.DataSize;
+import io.culver.model.Network;
 import io.culver.model.Sha256;
+import io.culver.runtime.memory.Lease;
+import io.culver.runtime.memory.TransferClient;
+import io.culver.runtime.memory.TransferMemory;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -22,7 +26,6 @@ import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.security.MessageDigest;
 import java.util.Optional;
-import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -38,34 +41,56 @@ final class IncomingMessage implements Content, AutoCloseable {
     /** A delivery can outlast its connection, so the handles of files are counted apart. */
     private static final HandleShare HANDLES = FileHandles.OF_THIS_PROCESS.spools();
 
+    private static final Reply NO_MEMORY =
+            new Reply(452, "4.3.1", "Too many messages at once; retry in 10 seconds");
+
     private final TemporaryDirectory directory;
     private final FailedWrites failures;
-    private final Semaphore memory;
+    private final TransferClient client;
+    private final Lease lease;
     private final DataSize max;
     private final MessageDigest digest = Sha256.create();
-    private ByteArrayOutputStream first = new ByteArrayOutputStream();
+    private volatile ByteArrayOutputStream first = new ByteArrayOutputStream();
     private byte[] beginning = new byte[0];
     private @Nullable TemporaryFile file;
     private long size;
     private long roomCheckedUpTo;
-    private int permits;
     private Optional<Reply> refusal = Optional.empty();
 
     /**
      * @param directory where the file is created
-     * @param memory has a permit for each octet that all messages may have in memory
+     * @param sender is charged for the memory, as the recipients have not asked for the message
      * @param max the largest message that is accepted
      */
     IncomingMessage(
-            TemporaryDirectory directory, FailedWrites failures, Semaphore memory, DataSize max) {
+            TemporaryDirectory directory,
+            FailedWrites failures,
+            TransferMemory memory,
+            Network sender,
+            DataSize max) {
         this.failures = failures;
-        this.memory = memory;
         this.directory = directory;
         this.max = max;
+        client = new TransferClient(memory, sender, () -> first = new ByteArrayOutputStream());
+        lease = client.lease();
+        client.beginWait();
     }
 
     /** Adds octets. Once the message is refused, they are dropped and {@link #end} fails. */
     void write(byte[] octets, int count) {
+        endWait();
+        client.count(count);
+        keep(octets, count);
+        client.beginWait();
+    }
+
+    private void endWait() {
+        if (!client.endWait()) {
+            refuse(NO_MEMORY);
+        }
+    }
+
+    private void keep(byte[] octets, int count) {
         size += count;
         if (size > max.octets()) {
             refuse(new Reply(552, "5.3.4", "The message is larger than " + max.octets()));
@@ -75,11 +100,10 @@ final class IncomingMessage implements Content, AutoCloseable {
         }
         digest.update(octets, 0, count);
         int inMemory = Math.min(count, LmtpLimits.IN_MEMORY - first.size());
-        if (!memory.tryAcquire(inMemory)) {
-            refuse(new Reply(452, "4.3.1", "Too many messages at once; retry in 10 seconds"));
+        if (!lease.hold(2L * (first.size() + inMemory))) { // the buffer doubles as it grows
+            refuse(NO_MEMORY);
             return;
         }
-        permits += inMemory;
         first.write(octets, 0, inMemory);
         if (inMemory < count) {
             writeToFile(octets, inMemory, count - inMemory);
@@ -138,10 +162,13 @@ final class IncomingMessage implements Content, AutoCloseable {
      * was too large or could not be kept.
      */
     byte[] end() {
+        endWait();
         refusal.ifPresent(reply -> {
             throw new RefusedException(reply);
         });
         beginning = first.toByteArray();
+        first = new ByteArrayOutputStream();
+        lease.hold(beginning.length);
         return digest.digest();
     }
 
@@ -193,8 +220,7 @@ final class IncomingMessage implements Content, AutoCloseable {
 
     @Override
     public void close() {
-        memory.release(permits);
-        permits = 0;
+        client.close();
         TemporaryFile open = file;
         file = null;
         if (open != null) {

@@ -11,8 +11,10 @@ import io.culver.lmtp.protocol.Reply;
 import io.culver.lmtp.store.Arrival;
 import io.culver.lmtp.store.EditedContent;
 import io.culver.lmtp.store.Recipient;
+import io.culver.model.Network;
 import io.culver.proto.log.LogFacts;
 import io.culver.runtime.Parallel;
+import io.culver.runtime.memory.TransferMemory;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -307,7 +309,11 @@ public final class LmtpSession {
 
     private IncomingMessage newMessage() {
         return new IncomingMessage(
-                context.directory(), context.failures(), context.memory(), context.maxMessage());
+                context.directory(),
+                context.failures(),
+                TransferMemory.OF_THIS_PROCESS,
+                Network.ofClient(connection.client()),
+                context.maxMessage());
     }
 
     /** The octets follow the command even if it is refused. RFC 3030 §2 */

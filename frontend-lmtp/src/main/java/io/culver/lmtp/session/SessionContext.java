@@ -9,7 +9,6 @@ import io.culver.model.OpId;
 import io.culver.proto.dialogue.DialogueRules;
 import java.time.Clock;
 import java.util.List;
-import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 
 /**
@@ -19,7 +18,6 @@ import java.util.function.Supplier;
  * @param maxMessage the largest message that is accepted
  * @param directory for messages that do not fit in memory
  * @param failures of the files in that directory
- * @param memory has a permit for each octet of messages that may be in memory
  * @param proxies networks whose clients may report other clients by XCLIENT
  * @param ids supplies unique ids
  */
@@ -28,7 +26,6 @@ public record SessionContext(
         DataSize maxMessage,
         TemporaryDirectory directory,
         FailedWrites failures,
-        Semaphore memory,
         List<Network> proxies,
         MailStore store,
         Deliveries deliveries,

@@ -10,11 +10,14 @@ import io.culver.file.TemporaryDirectory;
 import io.culver.lmtp.limits.LmtpLimits;
 import io.culver.lmtp.protocol.RefusedException;
 import io.culver.model.DataSize;
+import io.culver.model.Network;
+import io.culver.runtime.memory.TransferMemory;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Random;
-import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,33 +25,54 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A message can be read in pieces and as a stream, whether or not a part of it is in a file. */
 class IncomingMessageTest {
-    private final Semaphore memory = new Semaphore(2 * LmtpLimits.IN_MEMORY);
+    /** Has room for two messages that are arriving. */
+    private final TransferMemory memory =
+            new TransferMemory(new DataSize(4L * LmtpLimits.IN_MEMORY), new DataSize(0), () -> 0);
 
     private IncomingMessage begin(Path directory) {
         return new IncomingMessage(
                 new TemporaryDirectory(directory, () -> false),
                 new FailedWrites(),
                 memory,
+                Network.ofClient(InetAddress.getLoopbackAddress()),
                 DataSize.ofMebibytes(1));
     }
 
     @Test
-    void isRefusedForATimeWhileOthersFillTheMemory(@TempDir Path directory) {
+    void theLongestSilentIsRefusedForATimeIfTheMemoryIsFull(@TempDir Path directory) {
         byte[] octets = new byte[LmtpLimits.IN_MEMORY];
-        try (var whole = begin(directory);
+        try (var silent = begin(directory);
                 var half = begin(directory);
                 var late = begin(directory)) {
-            whole.write(octets, octets.length);
-            half.write(octets, octets.length / 2);
+            half.write(octets, octets.length / 4);
+            silent.write(octets, octets.length);
+            half.write(octets, octets.length / 4);
             late.write(octets, octets.length / 2);
             late.write(octets, 1);
 
-            assertEquals(452, assertThrows(RefusedException.class, late::end).reply().code());
+            assertEquals(452, assertThrows(RefusedException.class, silent::end).reply().code());
             half.write(octets, octets.length / 2);
             half.end();
             assertEquals(octets.length, half.beginning().length);
         }
-        assertEquals(2 * LmtpLimits.IN_MEMORY, memory.availablePermits());
+        assertEquals(0, memory.used());
+    }
+
+    @Test
+    void keepsItsMemoryOnceItHasArrived(@TempDir Path directory) {
+        byte[] octets = new byte[LmtpLimits.IN_MEMORY];
+        try (var first = begin(directory);
+                var second = begin(directory);
+                var late = begin(directory)) {
+            for (IncomingMessage whole : List.of(first, second)) {
+                whole.write(octets, octets.length);
+                whole.end();
+            }
+            late.write(octets, octets.length);
+
+            assertEquals(452, assertThrows(RefusedException.class, late::end).reply().code());
+            assertEquals(2L * octets.length, memory.used());
+        }
     }
 
     @ParameterizedTest

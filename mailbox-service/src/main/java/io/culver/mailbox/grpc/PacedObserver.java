@@ -3,13 +3,15 @@ package io.culver.mailbox.grpc;
 import com.google.protobuf.MessageLite;
 import io.culver.mailbox.limits.MailboxLimit;
 import io.culver.mailbox.limits.WorkLimits;
+import io.culver.runtime.memory.Lease;
+import io.culver.runtime.memory.TransferClient;
 import io.culver.runtime.memory.TransferMemory;
+import io.culver.runtime.schedule.Step;
 import io.culver.runtime.schedule.Workload;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
-import java.util.Optional;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
@@ -26,7 +28,10 @@ final class PacedObserver<R> {
     /** Whether it needs a lease to wait. Its callers resume a call that has failed. */
     private final boolean isDownload;
 
-    private Optional<TransferMemory.Lease> lease = Optional.empty();
+    private final TransferClient client =
+            new TransferClient(
+                    TransferMemory.OF_THIS_PROCESS, Step.user().orElse(this), this::loseLease);
+    private final Lease lease = client.lease();
     private volatile boolean hasLostLease;
 
     PacedObserver(StreamObserver<R> observer) {
@@ -56,18 +61,26 @@ final class PacedObserver<R> {
      *     disconnected
      */
     void send(R response) {
-        if (isDownload && lease.isEmpty() && !call.isReady()) {
-            lease =
-                    TransferMemory.OF_THIS_PROCESS.take(
-                            WorkLimits.WAITING_DOWNLOAD, this::loseLease);
-            if (lease.isEmpty()) {
+        if (isDownload && !call.isReady()) {
+            awaitWithLease();
+        } else {
+            awaitReady();
+        }
+        call.onNext(response);
+        if (isDownload && response instanceof MessageLite message) {
+            client.count(message.getSerializedSize());
+        }
+    }
+
+    private void awaitWithLease() {
+        client.beginWait();
+        try {
+            if (!lease.hold(WorkLimits.WAITING_DOWNLOAD)) {
                 hasLostLease = true;
             }
-        }
-        awaitReady();
-        call.onNext(response);
-        if (response instanceof MessageLite message) {
-            lease.ifPresent(it -> it.count(message.getSerializedSize()));
+            awaitReady();
+        } finally {
+            client.endWait();
         }
     }
 
@@ -101,12 +114,12 @@ final class PacedObserver<R> {
     }
 
     void complete() {
-        lease.ifPresent(TransferMemory.Lease::close);
+        client.close();
         call.onCompleted();
     }
 
     void fail(RuntimeException failure) {
-        lease.ifPresent(TransferMemory.Lease::close);
+        client.close();
         call.onError(failure);
     }
 }

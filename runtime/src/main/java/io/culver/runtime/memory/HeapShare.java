@@ -20,11 +20,10 @@ import java.util.Map;
  */
 @SuppressWarnings("ImmutableEnumChecker") // Map.of is immutable
 public enum HeapShare {
-    TRANSFERS(1, Map.of(ALL, 20, FRONTEND_IMAP, 50, FRONTEND_HTTP, 50, LMTP, 34, MAILBOX, 28)),
+    TRANSFERS(1, Map.of(ALL, 23, FRONTEND_IMAP, 50, FRONTEND_HTTP, 50, LMTP, 50, MAILBOX, 28)),
     IMAP_CONNECTIONS(1, Map.of(ALL, 5, FRONTEND_IMAP, 12)),
     JMAP_CONNECTIONS(1, Map.of(ALL, 3, FRONTEND_IMAP, 12)),
     HTTP_CONNECTIONS(1, Map.of(ALL, 1, FRONTEND_HTTP, 25)),
-    ARRIVING_MAIL(1, Map.of(ALL, 3, LMTP, 45)),
     FETCH_CACHE(1, Map.of(ALL, 2, FRONTEND_IMAP, 4)),
     DECODED_PARTS(2, Map.of(ALL, 0.2, FRONTEND_IMAP, 0.8)),
     COUNTED_CLIENTS(3, Map.of(ALL, 0.3, FRONTEND_IMAP, 1.2, LMTP, 1)),

@@ -5,50 +5,39 @@ import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Reason;
 import java.time.Duration;
-import java.util.Comparator;
-import java.util.HashSet;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.LongSupplier;
 
 /**
- * The budget for the buffers of downloads and uploads, in and outside the heap. It has two parts. A
- * transfer <i>needs</i> a lease from one to go on. A lease from the other only gives it larger
- * buffers, which make it faster. Thread-safe.
+ * The budget for what a process holds for its clients, in and outside the heap: downloads, uploads,
+ * and large commands. When it is full, the user who holds most loses first. Only a client that
+ * Culver waits for can lose, so an upload that has arrived is never ended.
+ *
+ * <p>A second budget pays for larger buffers, which only make a transfer faster. Nobody is ended
+ * for those. Thread-safe: this object's lock also guards the state of its clients. ADR 0141
  */
 public final class TransferMemory {
-    /** By default, Java allows as much memory outside the heap as in it. */
     public static final TransferMemory OF_THIS_PROCESS =
             new TransferMemory(
-                    new DataSize(2 * HeapShare.TRANSFERS.size().octets()), System::nanoTime);
+                    HeapShare.TRANSFERS.size(), HeapShare.FAST_TRANSFERS.size(), System::nanoTime);
 
-    /** A transfer can lose its lease from this age on, if it is slower than {@link #SLOW_RATE}. */
-    static final Duration JUDGED_AFTER = Duration.ofSeconds(5);
+    /** A client that has been silent for this long has probably gone. */
+    static final Duration STALLED = Duration.ofSeconds(10);
 
-    /** Octets a second. */
-    static final long SLOW_RATE = 256 << 10;
+    private static final Duration RETRY = Duration.ofSeconds(5);
 
-    private final LongSupplier clock;
-    private final Part needed;
-    private final Part forSpeed;
+    final LongSupplier nanoClock;
+    final Holdings holdings = new Holdings();
+    private final long limit;
+    private final long limitForSpeed;
     private long refusals;
 
-    /** One part of the budget. */
-    private static final class Part {
-        final long limit;
-        final Set<Lease> leases = new HashSet<>();
-        long used;
-
-        Part(long limit) {
-            this.limit = limit;
-        }
-    }
-
-    public TransferMemory(DataSize heap, LongSupplier nanoClock) {
-        clock = nanoClock;
-        needed = new Part(heap.octets() / 2);
-        forSpeed = new Part(heap.octets() / 4);
+    public TransferMemory(DataSize limit, DataSize limitForSpeed, LongSupplier nanoClock) {
+        this.limit = limit.octets();
+        this.limitForSpeed = limitForSpeed.octets();
+        this.nanoClock = nanoClock;
     }
 
     /** What a transfer without a lease fails with. */
@@ -57,16 +46,16 @@ public final class TransferMemory {
                 MailError.UNAVAILABLE,
                 Reason.NONE,
                 "Too many downloads and uploads at once",
-                JUDGED_AFTER);
+                RETRY);
     }
 
-    /** The octets of the leases that transfers need. */
+    /** The octets that are leased, without the larger buffers. */
     public synchronized long used() {
-        return needed.used;
+        return holdings.needed();
     }
 
     public long limit() {
-        return needed.limit;
+        return limit;
     }
 
     /** Transfers that got no lease which they needed, or have lost it. */
@@ -74,115 +63,86 @@ public final class TransferMemory {
         return refusals;
     }
 
-    /**
-     * A lease for larger buffers, if there is room. A client that may yet turn out to be slow gets
-     * one only from the first quarter of that part.
-     */
-    public synchronized Optional<Lease> forSpeed(long octets, boolean isKnownAsFast) {
-        long limit = isKnownAsFast ? forSpeed.limit : forSpeed.limit / 4;
-        return forSpeed.used + octets <= limit
-                ? Optional.of(new Lease(forSpeed, octets, () -> {}))
-                : Optional.empty();
+    /** Adds octets to what a client holds, and ends others if that is necessary and fair. */
+    boolean take(TransferClient client, long more) {
+        List<TransferClient> losers = new ArrayList<>(0);
+        boolean isTaken;
+        synchronized (this) {
+            if (client.isClosed) {
+                return false;
+            }
+            isTaken = !hasTooMuchAtWork(client, more) && makeRoom(client, more, losers);
+            if (isTaken) {
+                client.change(() -> client.needed += more);
+            }
+            refusals += losers.size() + (isTaken ? 0 : 1);
+        }
+        losers.forEach(it -> it.end.run());
+        return isTaken;
     }
 
     /**
-     * A lease for a transfer that is known to be slow, if there is room.
-     *
-     * @param end ends the transfer if another one takes its lease; is called on that one's thread
+     * What is at work cannot be taken back, so a user gets only half of the budget for it. One
+     * large request may go beyond that, or a small heap could never serve it.
      */
-    public synchronized Optional<Lease> forSlow(long octets, Runnable end) {
-        if (needed.used + octets > needed.limit) {
-            refusals++;
+    private boolean hasTooMuchAtWork(TransferClient client, long more) {
+        long all = holdings.of(client.user).atWork;
+        return !client.isAwaited() && all + more > limit / 2 && all - client.needed > limit / 4;
+    }
+
+    private boolean makeRoom(TransferClient client, long more, List<TransferClient> losers) {
+        if (client.needed + more > limit) {
+            return false;
+        }
+        while (holdings.needed() + more > limit) {
+            Optional<TransferClient> loser = loserFor(client, more);
+            if (loser.isEmpty() || loser.get().equals(client)) {
+                return false;
+            }
+            loser.get().close();
+            losers.add(loser.get());
+        }
+        return true;
+    }
+
+    private Optional<TransferClient> loserFor(TransferClient client, long more) {
+        if (!holdings.hasAwaited()) {
             return Optional.empty();
         }
-        return Optional.of(new Lease(needed, octets, end));
+        Holdings.User own = holdings.of(client.user);
+        Holdings.User largest = holdings.largestAwaited();
+        TransferClient silent = holdings.longestSilent();
+        long wanted = own.needed + more;
+        long little = limit / 16;
+        // In a crowd of phones, a dead one goes before the user who has two live ones.
+        if (Math.max(largest.needed, wanted) <= little
+                && silent.silentNanos() >= STALLED.toNanos()) {
+            return Optional.of(silent);
+        }
+        if (largest.needed > wanted) {
+            return largest.longestSilent();
+        }
+        if (wanted > little) {
+            return own.longestSilent();
+        }
+        // If slow clients took each other's places, none of them would ever finish.
+        return silent.isSlow() && !client.isSlow() ? Optional.of(silent) : Optional.empty();
     }
 
     /**
-     * As {@link #forSlow}, for a transfer that may be fast. If there is no room, it takes that of
-     * slow ones.
+     * Adds larger buffers if there is room. A user gets half of that budget, and clients that may
+     * yet turn out to be slow get only its first quarter.
      */
-    public Optional<Lease> take(long octets, Runnable end) {
-        List<Lease> ended;
-        Optional<Lease> lease;
-        synchronized (this) {
-            ended = toEnd(needed.used + octets - needed.limit);
-            ended.forEach(Lease::close);
-            refusals += ended.size();
-            lease = forSlow(octets, end);
+    synchronized boolean takeForSpeed(TransferClient client, long more) {
+        long most = client.isFast() ? limitForSpeed : limitForSpeed / 4;
+        boolean fits =
+                !client.isClosed
+                        && !client.isSlow()
+                        && holdings.forSpeed() + more <= most
+                        && holdings.of(client.user).forSpeed + more <= limitForSpeed / 2;
+        if (fits) {
+            client.change(() -> client.forSpeed += more);
         }
-        ended.forEach(it -> it.end.run());
-        return lease;
-    }
-
-    /**
-     * The slow transfers that lose least for the room that they free. Empty if even all of them
-     * would not free enough.
-     */
-    private List<Lease> toEnd(long missing) {
-        if (missing <= 0) {
-            return List.of();
-        }
-        List<Lease> slow =
-                needed.leases.stream()
-                        .filter(Lease::isOldAndSlow)
-                        .sorted(
-                                Comparator.comparingDouble(
-                                        it -> (double) it.transferred / it.octets))
-                        .toList();
-        long freed = 0;
-        for (int count = 0; count < slow.size(); count++) {
-            freed += slow.get(count).octets;
-            if (freed >= missing) {
-                return slow.subList(0, count + 1);
-            }
-        }
-        return List.of();
-    }
-
-    /** The room of one transfer. */
-    public final class Lease implements AutoCloseable {
-        private final Part part;
-        private final long octets;
-        private final Runnable end;
-        private final long since = clock.getAsLong();
-        private long transferred;
-
-        private Lease(Part part, long octets, Runnable end) {
-            this.part = part;
-            this.octets = octets;
-            this.end = end;
-            part.used += octets;
-            part.leases.add(this);
-        }
-
-        /** Counts octets that the client has sent or taken. */
-        public void count(long more) {
-            synchronized (TransferMemory.this) {
-                transferred += more;
-            }
-        }
-
-        /** Whether the transfer has been slow on average. */
-        public boolean isSlow() {
-            synchronized (TransferMemory.this) {
-                return (double) transferred
-                        < SLOW_RATE * ((double) (clock.getAsLong() - since) / 1e9);
-            }
-        }
-
-        private boolean isOldAndSlow() {
-            return clock.getAsLong() - since >= JUDGED_AFTER.toNanos() && isSlow();
-        }
-
-        /** Can be called again. */
-        @Override
-        public void close() {
-            synchronized (TransferMemory.this) {
-                if (part.leases.remove(this)) {
-                    part.used -= octets;
-                }
-            }
-        }
+        return fits;
     }
 }

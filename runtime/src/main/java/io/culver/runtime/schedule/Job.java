@@ -30,7 +30,7 @@ public final class Job {
     /** How many steps have begun. */
     final AtomicInteger steps = new AtomicInteger();
 
-    private final Object user;
+    final Object user;
     private final BooleanSupplier isCallerGone;
 
     Job(Workload node, Kind kind, Object user, BooleanSupplier isCallerGone) {

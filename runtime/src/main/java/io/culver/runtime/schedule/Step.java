@@ -39,6 +39,11 @@ public final class Step {
         return current().filter(it -> it.job.kind == kind).isPresent();
     }
 
+    /** The user whom this thread's job is charged to, if it runs one. */
+    public static Optional<Object> user() {
+        return current().map(it -> it.job.user);
+    }
+
     /** The task as a further step of this thread's job, for another thread. */
     public static Runnable next(Runnable task) {
         Optional<Step> step = current();

@@ -1,5 +1,6 @@
 package io.culver.standalone.http;
 
+import static io.culver.testkit.Eventually.eventually;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -9,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.culver.accounts.store.Registry;
 import io.culver.http.web.HttpLimits;
 import io.culver.model.MailException;
+import io.culver.runtime.memory.TransferMemory;
 import io.culver.standalone.config.ConfigurationException;
 import io.culver.standalone.http.ServedApi.Answer;
 import io.culver.standalone.server.LoggedLines;
@@ -314,35 +316,23 @@ class HttpApiTest {
     }
 
     @Test
-    void readsLargeArgumentsOnlyForATokenAndFewAtOnce() throws IOException {
+    void readsLargeArgumentsOnlyForATokenAndSlowOnesHoldUpNobody() throws IOException {
+        TransferMemory memory = TransferMemory.OF_THIS_PROCESS;
         List<Socket> slow = new ArrayList<>();
         try {
             assertEquals("HTTP/1.1 401", status(beginLargeCall("wrong", slow)));
-            api.call(token, "account add", "account", "slow@example.org", "hash", ServedApi.HASH)
-                    .ok();
-            occupy(api.logIn("slow@example.org", ServedApi.PASSWORD), slow);
-            api.post(token, "sieve/check", LARGE).ok();
+            for (int i = 0; i < 10; i++) {
+                var _ = beginLargeCall(token, slow);
+            }
+            eventually(() -> memory.used() >= 10L * 4 * HttpLimits.SMALL_JSON_OCTETS);
 
-            occupy(token, slow);
-            String other = api.administrator("other-panel", false, false);
-            assertEquals(429, api.post(other, "sieve/check", LARGE).status());
-            api.post(token, "sieve/check", LARGE.strip()).ok();
+            api.post(token, "sieve/check", LARGE).ok();
         } finally {
             for (Socket socket : slow) {
                 socket.close();
             }
         }
-        while (api.post(token, "sieve/check", LARGE).status() == 429) {
-            Thread.onSpinWait();
-        }
-    }
-
-    /** Begins large calls until the caller may make no more. */
-    private static void occupy(String bearer, List<Socket> slow) throws IOException {
-        while (api.post(bearer, "sieve/check", LARGE).status() != 429) {
-            var _ = beginLargeCall(bearer, slow);
-            assertTrue(slow.size() < 400);
-        }
+        eventually(() -> memory.used() == 0);
     }
 
     /** Sends a part of the body, and then nothing. */

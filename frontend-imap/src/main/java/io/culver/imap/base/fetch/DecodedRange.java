@@ -1,20 +1,19 @@
 package io.culver.imap.base.fetch;
 
-import io.culver.imap.limits.ClientPace;
 import io.culver.imap.limits.FrontendLimits;
 import io.culver.imap.protocol.FetchItem.Message;
 import io.culver.imap.wire.ResponseWriter;
 import io.culver.mime.DecodedPart;
 import io.culver.mime.TransferEncoding;
 import io.culver.model.Span;
-import io.culver.runtime.memory.TransferMemory;
+import io.culver.runtime.memory.Lease;
+import io.culver.runtime.memory.TransferClient;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.Optional;
 
 /**
  * Sends a range of a decoded part as a literal. That begins with its size, and its form depends on
@@ -31,9 +30,9 @@ final class DecodedRange {
     private final DecodedPart part;
     private final Span body;
     private final Span requested;
-    private final ClientPace pace = ClientPace.current();
+    private final TransferClient client = TransferClient.current();
     private final Deque<byte[]> kept = new ArrayDeque<>();
-    private Optional<TransferMemory.Lease> lease = Optional.empty();
+    private final Lease lease = client.leaseForSpeed();
     private long encodedOctets;
     private long length;
     private boolean hasNul;
@@ -72,18 +71,15 @@ final class DecodedRange {
     }
 
     private void decode() throws IOException {
-        boolean isSmall = mostOctets() <= FrontendLimits.BUFFERED_MESSAGE;
-        lease =
-                isSmall
-                        ? Optional.empty()
-                        : pace.largerBuffers(TransferMemory.OF_THIS_PROCESS, mostOctets());
+        boolean isKept =
+                mostOctets() <= FrontendLimits.BUFFERED_MESSAGE || lease.hold(mostOctets());
         try (InputStream in = part.open(this::open, requested.offset())) {
             for (byte[] piece = next(in, requested.length());
                     piece.length > 0;
                     piece = next(in, requested.length() - length)) {
                 length += piece.length;
                 hasNul = hasNul || hasNul(piece);
-                if (isSmall || lease.isPresent()) {
+                if (isKept) {
                     kept.add(piece);
                 }
             }
@@ -105,11 +101,11 @@ final class DecodedRange {
 
     /** Returns the number of octets that were sent. */
     private long writeKept(ResponseWriter out) {
-        Runnable whenSlow = lease.isPresent() ? this::free : () -> {};
+        Runnable whenSlow = lease.isEmpty() ? () -> {} : this::free;
         long sent = 0;
         while (!kept.isEmpty()) {
             byte[] piece = kept.remove();
-            pace.write(() -> out.octets(piece), whenSlow);
+            client.write(() -> out.octets(piece), whenSlow);
             sent += piece.length;
         }
         return sent;
@@ -133,7 +129,7 @@ final class DecodedRange {
 
     private void free() {
         kept.clear();
-        lease.ifPresent(TransferMemory.Lease::close);
+        lease.close();
     }
 
     /** A small body may have come with its batch, so it is requested as the batch has it. */

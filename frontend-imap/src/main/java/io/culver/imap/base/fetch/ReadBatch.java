@@ -1,6 +1,5 @@
 package io.culver.imap.base.fetch;
 
-import io.culver.imap.limits.ClientPace;
 import io.culver.imap.limits.FrontendLimits;
 import io.culver.imap.protocol.FetchItem;
 import io.culver.imap.store.OpenMailbox;
@@ -13,7 +12,8 @@ import io.culver.model.MailException;
 import io.culver.model.MessageRow;
 import io.culver.model.Span;
 import io.culver.model.email.NearbyReads;
-import io.culver.runtime.memory.TransferMemory;
+import io.culver.runtime.memory.Lease;
+import io.culver.runtime.memory.TransferClient;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -47,8 +47,8 @@ final class ReadBatch {
 
     private final KeptContents kept;
 
-    /** Present while the batch that is read may have large messages. */
-    private Optional<TransferMemory.Lease> lease = Optional.empty();
+    /** Is held while the batch that is read may have large messages. */
+    private final Lease lease = TransferClient.current().leaseForSpeed();
 
     /** Null until an item has read outside the batch. */
     private @Nullable Single single;
@@ -139,10 +139,10 @@ final class ReadBatch {
     void read(Consumer<FetchedMessage> consumer) {
         ranges = 0;
         described = 0;
-        lease = leaseForLargest();
+        boolean takesLarge = leaseLargest();
         List<ContentRange> all =
                 pending.stream()
-                        .takeWhile(it -> lease.isPresent() || !it.isLarge())
+                        .takeWhile(it -> takesLarge || !it.isLarge())
                         .flatMap(PendingRead::ranges)
                         .toList();
         if (all.isEmpty()) {
@@ -163,17 +163,16 @@ final class ReadBatch {
         }
     }
 
-    private Optional<TransferMemory.Lease> leaseForLargest() {
+    private boolean leaseLargest() {
         long largest = pending.stream().mapToLong(PendingRead::octets).max().orElse(0);
-        return pending.size() > 1 && largest > FrontendLimits.BUFFERED_MESSAGE
-                ? ClientPace.current().largerBuffers(TransferMemory.OF_THIS_PROCESS, largest)
-                : Optional.empty();
+        return pending.size() > 1
+                && largest > FrontendLimits.BUFFERED_MESSAGE
+                && lease.hold(largest);
     }
 
     private void freeLarge() {
         current.keySet().removeIf(it -> it.span().length() > FrontendLimits.BUFFERED_MESSAGE);
-        lease.ifPresent(TransferMemory.Lease::close);
-        lease = Optional.empty();
+        lease.close();
     }
 
     private void take(
@@ -182,8 +181,8 @@ final class ReadBatch {
         current.computeIfAbsent(range, _ -> new ArrayList<>()).add(piece);
         if (isLast && current.size() == next.spans().size()) {
             pending.removeFirst();
-            boolean hadLease = lease.isPresent();
-            ClientPace.current().write(() -> consumer.accept(next.message()), this::freeLarge);
+            boolean hadLease = !lease.isEmpty();
+            TransferClient.current().write(() -> consumer.accept(next.message()), this::freeLarge);
             current.clear();
             if (hadLease && lease.isEmpty()) {
                 throw new SlowClient();

@@ -1,9 +1,9 @@
 package io.culver.imap.base.fetch;
 
-import io.culver.imap.limits.ClientPace;
 import io.culver.imap.limits.FrontendLimits;
 import io.culver.imap.protocol.FetchItem.Message;
 import io.culver.model.Span;
+import io.culver.runtime.memory.TransferClient;
 import java.io.InputStream;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -71,7 +71,7 @@ final class SpanInputStream extends InputStream {
         window =
                 Math.min(
                         2 * window,
-                        ClientPace.current().isSlow() ? FrontendLimits.READ_PIECE : WINDOW);
+                        TransferClient.current().isSlow() ? FrontendLimits.READ_PIECE : WINDOW);
         message.read(
                 new Span(rest.offset(), length),
                 piece -> {

@@ -1,6 +1,7 @@
 package io.culver.imap.extension.catenate;
 
 import io.culver.imap.limits.FrontendLimits;
+import io.culver.imap.limits.LimitHits;
 import io.culver.imap.protocol.AppendForm;
 import io.culver.imap.protocol.Grammar;
 import io.culver.imap.protocol.State;
@@ -9,6 +10,8 @@ import io.culver.imap.wire.WordMap;
 import io.culver.model.DataSize;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
+import io.culver.runtime.memory.Lease;
+import io.culver.runtime.memory.TransferClient;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 
@@ -20,16 +23,16 @@ final class AppendCatenate implements AppendForm {
 
     private final Grammar grammar;
     private final DataSize largest;
-    private final TextMemory memory;
+    private final LimitHits hits;
 
     /**
      * @param grammar defines the forms that a text part may have
      * @param largest the maximum size of a message
      */
-    AppendCatenate(Grammar grammar, DataSize largest, TextMemory memory) {
+    AppendCatenate(Grammar grammar, DataSize largest, LimitHits hits) {
         this.grammar = grammar;
         this.largest = largest;
-        this.memory = memory;
+        this.hits = hits;
     }
 
     @Override
@@ -48,10 +51,10 @@ final class AppendCatenate implements AppendForm {
      */
     @Override
     public void store(ArgumentReader in, State.LoggedIn user, Target target) {
-        try (TextMemory.Reservation reserved = memory.reserve()) {
+        try (Lease lease = TransferClient.current().lease()) {
             var parts =
                     new CatenatedParts(
-                            new UrlResolver(user.account(), in.names()), largest, reserved);
+                            new UrlResolver(user.account(), in.names()), largest, lease, hits);
             do {
                 part(in, user, parts);
             } while (in.accept(' '));

@@ -27,6 +27,6 @@ public final class CatenateExtension implements Extension {
     public void extend(Grammar grammar) {
         grammar.capability("CATENATE")
                 .capability("URL-PARTIAL")
-                .appendForm(new AppendCatenate(grammar, largest, new TextMemory(hits)));
+                .appendForm(new AppendCatenate(grammar, largest, hits));
     }
 }

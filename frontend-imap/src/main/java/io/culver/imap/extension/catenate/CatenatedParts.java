@@ -1,11 +1,14 @@
 package io.culver.imap.extension.catenate;
 
 import io.culver.imap.base.fetch.StoredSection;
+import io.culver.imap.limits.ClientLimit;
 import io.culver.imap.limits.FrontendLimits;
+import io.culver.imap.limits.LimitHits;
 import io.culver.model.DataSize;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
-import java.nio.ByteBuffer;
+import io.culver.runtime.memory.Lease;
+import io.culver.runtime.memory.TransferMemory;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -16,12 +19,17 @@ import java.util.function.Consumer;
  * stored parts, only the positions are.
  */
 final class CatenatedParts {
+    /** The heap of a piece beside its octets, which counts if a client sends them one by one. */
+    private static final int PIECE_OCTETS = 32;
 
     private final UrlResolver urls;
     private final DataSize largest;
-    private final TextMemory.Reservation memory;
+    private final Lease lease;
+    private final LimitHits hits;
     private final List<Part> parts = new ArrayList<>();
     private long octets;
+    private long texts;
+    private long held;
 
     @FunctionalInterface
     private interface Part {
@@ -30,28 +38,43 @@ final class CatenatedParts {
 
     /**
      * @param largest the maximum size of the message
-     * @param memory accounts for the memory that the parts take
+     * @param lease grows with the parts that have arrived
      */
-    CatenatedParts(UrlResolver urls, DataSize largest, TextMemory.Reservation memory) {
+    CatenatedParts(UrlResolver urls, DataSize largest, Lease lease, LimitHits hits) {
         this.urls = urls;
         this.largest = largest;
-        this.memory = memory;
+        this.lease = lease;
+        this.hits = hits;
     }
 
     /** Adds a text of this size, and returns the consumer of its octets. */
     Consumer<byte[]> addText(DataSize size) {
         grow(size);
-        memory.extend(size.octets());
-        ByteBuffer text = ByteBuffer.allocate((int) size.octets());
-        parts.add(out -> out.accept(text.array()));
-        return text::put;
+        texts += size.octets();
+        if (texts > FrontendLimits.CATENATED_TEXTS) {
+            throw new MailException(MailError.TOO_BIG, "the texts are too large to be assembled");
+        }
+        List<byte[]> pieces = new ArrayList<>();
+        parts.add(pieces::forEach);
+        return piece -> {
+            hold(PIECE_OCTETS + piece.length);
+            pieces.add(piece);
+        };
+    }
+
+    private void hold(long more) {
+        held += more;
+        if (!lease.hold(held)) {
+            hits.count(ClientLimit.CATENATED_TEXTS);
+            throw TransferMemory.refusal();
+        }
     }
 
     /** Adds the message or part that this URL names; fails with BADURL if there is none. */
     void addStored(String url) {
         StoredSection section = urls.find(url);
         grow(section.size());
-        memory.extend(url.length()); // an upper bound for the names of header fields in the section
+        hold(url.length()); // an upper bound for the names of header fields in the section
         parts.add(out -> urls.read(section, out));
     }
 

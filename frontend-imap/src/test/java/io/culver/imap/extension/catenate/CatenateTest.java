@@ -4,12 +4,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.imap.host.CulverHost;
+import io.culver.imap.limits.FrontendLimits;
 import io.culver.imap.limits.UploadConfig;
 import io.culver.model.DataSize;
 import io.culver.testkit.imap.ImapClient;
 import io.culver.testkit.imap.Response;
 import io.culver.testkit.imap.ResponseLine;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -18,7 +20,6 @@ class CatenateTest {
 
     private static final DataSize LIMIT = DataSize.ofMebibytes(4);
 
-    /** Too large for a message's own share of memory, so that it needs the shared pool. */
     private static final String TEXT = "Subject: new\r\n\r\n" + "new text\r\n".repeat(150_000);
 
     private static final String STORED = "Subject: old\r\n\r\n" + "old\r\n".repeat(200_000);
@@ -48,25 +49,36 @@ class CatenateTest {
 
     /** Rule B14. */
     @Test
-    void shareMemoryThatDisconnectedClientsRelease() {
-        String large = "APPEND INBOX CATENATE (TEXT {50000000}";
+    void holdUpNobodyWhileTheirTextsAreAwaited() {
+        String large = "a APPEND INBOX CATENATE (TEXT {50000000}";
         try (var host = new CulverHost(Optional.empty())) {
             host.newAccount();
-            try (ImapClient second = loggedIn(host)) {
-                try (ImapClient first = loggedIn(host)) {
-                    first.sendLine("a " + large);
-                    assertTrue(first.read().isContinuation());
-                    String refusal = second.command(large).status();
-                    assertTrue(refusal.startsWith("NO [UNAVAILABLE] "), refusal);
-                    first.sendLine("Subject: x");
+            try (ImapClient first = loggedIn(host);
+                    ImapClient second = loggedIn(host)) {
+                for (ImapClient client : List.of(first, second)) {
+                    client.sendLine(large);
+                    assertTrue(client.read().isContinuation());
+                    client.sendLine("Subject: x");
                 }
-                do {
-                    second.sendLine("b " + large);
-                } while (!second.read().isContinuation());
             }
             try (ImapClient third = loggedIn(host)) {
                 String status = third.command("STATUS INBOX (MESSAGES)").orThrow().toString();
                 assertTrue(status.contains("(MESSAGES 0)"), status);
+            }
+        }
+    }
+
+    @Test
+    void haveLimitedTextsHoweverLargeAMessageMayBe() {
+        try (var host = new CulverHost(new UploadConfig(FrontendLimits.MESSAGE_MAX, true))) {
+            host.newAccount();
+            try (ImapClient client = loggedIn(host)) {
+                int octets = FrontendLimits.CATENATED_TEXTS + 1;
+
+                String status =
+                        client.command("APPEND INBOX CATENATE (TEXT {" + octets + "}").status();
+
+                assertTrue(status.startsWith("NO [TOOBIG] "), status);
             }
         }
     }
