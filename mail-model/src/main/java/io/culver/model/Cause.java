@@ -9,6 +9,8 @@ public enum Cause implements Reason {
     FAILING_DISK(MailError.UNAVAILABLE, "A disk fails"),
     /** The store answers, but a key for its data is absent. */
     MISSING_KEY(MailError.UNAVAILABLE, "A key for stored mail is missing"),
+    /** The search has waited for a while, and can be repeated at once. */
+    INDEX_NOT_READY(MailError.UNAVAILABLE, "Search index is still being built"),
     /** The data are not damaged, although this node cannot read them. */
     NEWER_FORMAT(
             MailError.CORRUPTION, "Stored data were written by a newer version: upgrade this node"),

@@ -3,6 +3,7 @@ package io.culver.imap.grpc;
 import io.culver.imap.limits.FrontendLimits;
 import io.culver.imap.store.AccountEmails;
 import io.culver.imap.store.EmailChanges;
+import io.culver.imap.store.IndexWait;
 import io.culver.imap.store.OpenMailbox;
 import io.culver.imap.store.UserServices;
 import io.culver.model.ContentRange;
@@ -77,6 +78,11 @@ final class GrpcEmails implements AccountEmails {
                                                 EmailsGrpc.newBlockingStub(account.channel()))));
         state = Optional.of(EmailState.parse(stateOf.apply(response)));
         return response;
+    }
+
+    private <T> T search(
+            Function<EmailsGrpc.EmailsBlockingStub, T> call, Function<T, String> stateOf) {
+        return IndexWait.of(() -> call(FrontendLimits.SEARCH, call, stateOf));
     }
 
     @Override
@@ -235,8 +241,7 @@ final class GrpcEmails implements AccountEmails {
                         .setOffset(window.offset())
                         .setLimit(window.limit())
                         .build();
-        QueryEmailsResponse page =
-                call(FrontendLimits.SEARCH, it -> it.query(request), QueryEmailsResponse::getState);
+        QueryEmailsResponse page = search(it -> it.query(request), QueryEmailsResponse::getState);
         return new EmailQuery.Page(
                 page.getPosition(),
                 page.getTotal(),
@@ -254,10 +259,7 @@ final class GrpcEmails implements AccountEmails {
                         .setMost(most)
                         .build();
         QueryChangesResponse changes =
-                call(
-                        FrontendLimits.SEARCH,
-                        it -> it.queryChanges(request),
-                        QueryChangesResponse::getState);
+                search(it -> it.queryChanges(request), QueryChangesResponse::getState);
         return new EmailQuery.Splices(
                 changes.getTotal(),
                 changes.getRemovedList().stream().map(this::email).toList(),

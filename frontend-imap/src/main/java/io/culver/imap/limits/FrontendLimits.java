@@ -326,6 +326,9 @@ public final class FrontendLimits {
      */
     public static final Duration SEARCH = Duration.ofSeconds(36);
 
+    /** Calls of a search whose index is being built. Each waits five seconds, so five minutes. */
+    public static final int INDEX_WAITS = 60;
+
     /** The first delay before a broken stream of changes is restarted; it doubles each time. */
     public static final Duration WATCH_PAUSE_MIN = Duration.ofMillis(100);
 

@@ -4,6 +4,7 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.imap.admission.ClientAddress;
 import io.culver.imap.admission.UserConnection;
 import io.culver.imap.store.Account;
+import io.culver.imap.store.IndexWait;
 import io.culver.model.NameForm;
 import io.culver.model.Progress;
 import java.net.InetAddress;
@@ -202,9 +203,12 @@ public final class Session {
         login.connection.countSent(octets);
     }
 
-    /** Runs a search within the user's limits, as {@link UserConnection#search}. */
+    /**
+     * Runs a search within the user's limits, as {@link UserConnection#search}, and waits for its
+     * index.
+     */
     public <T> T search(Supplier<T> search) {
-        return login.connection.search(search);
+        return IndexWait.of(() -> login.connection.search(search), search);
     }
 
     public boolean isLoggedIn() {

@@ -7,6 +7,7 @@ import io.culver.mailbox.limits.MailboxLimits;
 import io.culver.mailbox.limits.TextSearchLimits;
 import io.culver.mailbox.search.TextSearch;
 import io.culver.model.AccountId;
+import io.culver.model.Cause;
 import io.culver.model.ModSeq;
 import io.culver.model.SearchCriteria;
 import io.culver.model.Version;
@@ -101,18 +102,19 @@ public final class SearchServiceClient implements TextSearch {
             ModSeq minSeq,
             Duration patience,
             Supplier<Optional<Answer>> scan) {
+        Duration indexWait = patience.isZero() ? TextSearchLimits.INDEX_WAIT : patience;
         var request =
                 QueryRequest.newBuilder()
                         .setAccountId(IdCodec.encode(account))
                         .addAllCriteria(criteria.stream().map(CriteriaCodec::encode).toList())
                         .setMinSeq(minSeq.value())
-                        .setPatienceMillis(Math.toIntExact(patience.toMillis()))
+                        .setPatienceMillis(Math.toIntExact(indexWait.toMillis()))
                         .build();
         Duration wait =
                 patience.isZero()
                         ? TextSearchLimits.SEARCH_NODE_WAIT
                         : TextSearchLimits.SEARCH_NODE_WAIT_SHORT;
-        Supplier<Answer> own = () -> decode(request, ask(account, request, wait));
+        Supplier<Answer> own = () -> decode(request, patience, ask(account, request, wait));
         if (budget.isEmpty()) {
             return Step.atSearchNodes(own);
         }
@@ -120,16 +122,18 @@ public final class SearchServiceClient implements TextSearch {
                 () ->
                         decode(
                                 request,
+                                patience,
                                 within(search.secondOf(account), timeLeft()).queryCopy(request));
         return Step.atSearchNodes(
                 () -> new HedgedQuery(own::get, scan, other).run(budget.get(), patience));
     }
 
-    private static Answer decode(QueryRequest request, QueryResponse response) {
+    private static Answer decode(QueryRequest request, Duration patience, QueryResponse response) {
+        if (patience.isZero() && response.getIndexedSeq() < request.getMinSeq()) {
+            throw Cause.INDEX_NOT_READY.refusal();
+        }
         int criteria = request.getCriteriaCount();
-        boolean isBehind = response.getIndexedSeq() < request.getMinSeq();
-        if (response.getEmailIdsCount() != criteria
-                || (isBehind && request.getPatienceMillis() == 0)) {
+        if (response.getEmailIdsCount() != criteria) {
             throw new IllegalStateException(
                     "the search service's response does not match the request");
         }

@@ -38,6 +38,15 @@ public final class TextSearchLimits {
     /** How long a SEARCH waits at least for an index: usually it lags by a few milliseconds. */
     public static final Duration INDEX_PATIENCE_LEAST = Duration.ofMillis(5);
 
+    /** How long one call waits for an index that is being built. Front ends then call again. */
+    public static final Duration INDEX_WAIT = Duration.ofSeconds(5);
+
+    /** Searches whose failed scan is remembered, so that those calls do not repeat it. */
+    public static final int FAILED_SCANS = 10_000;
+
+    /** How long they are remembered, as the cause may pass. */
+    public static final Duration FAILED_SCAN_KEPT = Duration.ofMinutes(1);
+
     /** Octets of messages that one SEARCH may scan: it takes one core a second or two. */
     public static final DataSize SCAN_OCTETS = DataSize.ofMebibytes(64);
 

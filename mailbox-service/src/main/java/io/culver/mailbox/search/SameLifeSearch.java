@@ -5,7 +5,7 @@ import io.culver.mailbox.domain.Answer;
 import io.culver.mailbox.owner.AccountOwner;
 import io.culver.mailbox.owner.AccountOwners;
 import io.culver.model.AccountId;
-import io.culver.model.MailError;
+import io.culver.model.Cause;
 import io.culver.model.MailException;
 import io.culver.model.ModSeq;
 import io.culver.model.SearchCriteria;
@@ -38,7 +38,7 @@ record SameLifeSearch(TextSearch index, AccountOwners owners) implements TextSea
         }
         answer = index.query(account, criteria, minSeq, patience);
         if (!isInLog(account, answer.upTo())) {
-            throw new MailException(MailError.UNAVAILABLE, "Search index is being rebuilt");
+            throw Cause.INDEX_NOT_READY.refusal();
         }
         return answer;
     }

@@ -1,11 +1,14 @@
 package io.culver.mailbox.search;
 
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import io.culver.mailbox.domain.NewContents;
 import io.culver.mailbox.domain.TextMatches;
 import io.culver.mailbox.limits.TextSearchLimits;
 import io.culver.mailbox.owner.AccountOwners;
 import io.culver.mailbox.search.TextScan.Purpose;
 import io.culver.model.AccountId;
+import io.culver.model.Cause;
 import io.culver.model.EmailId;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
@@ -15,6 +18,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.roaringbitmap.longlong.Roaring64NavigableMap;
 
@@ -28,6 +32,14 @@ public final class TextAnswers {
     private final TextSearch index;
     private final TextScan scan;
     private final CasemapMatches casemap;
+
+    /** Hashes of searches. If two are equal, one merely waits for the index instead of scanning. */
+    private final Cache<Integer, Boolean> failedScans =
+            Caffeine.newBuilder()
+                    .maximumSize(TextSearchLimits.FAILED_SCANS)
+                    .expireAfterWrite(TextSearchLimits.FAILED_SCAN_KEPT)
+                    .executor(Runnable::run)
+                    .build();
 
     public TextAnswers(AccountOwners owners, TextSearch index, TextScan scan) {
         this.owners = owners;
@@ -104,6 +116,7 @@ public final class TextAnswers {
             } catch (MailException refusal) {
                 refusal.rethrowUnless(MailError.UNAVAILABLE);
                 return scan.canScan(texts, candidates.count())
+                                && !refusal.has(Cause.INDEX_NOT_READY)
                         ? scan.scan(account, texts, candidates.emails())
                         : index.query(account, texts, minSeq, Duration.ZERO).matches();
             }
@@ -158,12 +171,16 @@ public final class TextAnswers {
             List<TextMatches> indexed,
             List<EmailId> rest,
             ModSeq minSeq) {
-        try {
-            return joined(indexed, scan.scan(account, texts, rest, Purpose.NEW_MAIL));
-        } catch (MailException refusal) {
-            refusal.rethrowUnless(MailError.UNAVAILABLE);
-            return index.query(account, texts, minSeq, Duration.ZERO).matches();
+        int search = Objects.hash(account, texts, rest.size());
+        if (failedScans.getIfPresent(search) == null) {
+            try {
+                return joined(indexed, scan.scan(account, texts, rest, Purpose.NEW_MAIL));
+            } catch (MailException refusal) {
+                refusal.rethrowUnless(MailError.UNAVAILABLE);
+                failedScans.put(search, true);
+            }
         }
+        return index.query(account, texts, minSeq, Duration.ZERO).matches();
     }
 
     private static List<TextMatches> joined(List<TextMatches> index, List<TextMatches> scanned) {

@@ -17,7 +17,8 @@ public interface TextSearch {
      * service cannot answer in time.
      *
      * @param patience how long the index may take to reach {@code minSeq} before it answers with
-     *     its current state; zero: as long as the call may take
+     *     its current state; zero: the answer must be complete, and the query fails with {@code
+     *     INDEX_NOT_READY} if that takes more than a few seconds
      */
     default Answer query(
             AccountId account, List<SearchCriteria> criteria, ModSeq minSeq, Duration patience) {

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.protobuf.ByteString;
 import io.culver.mailbox.domain.TextMatches;
 import io.culver.model.AccountId;
+import io.culver.model.Cause;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.ModSeq;
@@ -87,9 +88,11 @@ class SearchServiceClientTest {
     @Test
     void refusesIncompleteResponses() {
         answers.next = answer(6, bitmap(1));
-        assertThrows(
-                IllegalStateException.class,
-                () -> client.query(ACCOUNT, TEA, new ModSeq(7), Duration.ZERO));
+        var behind =
+                assertThrows(
+                        MailException.class,
+                        () -> client.query(ACCOUNT, TEA, new ModSeq(7), Duration.ZERO));
+        assertEquals(Cause.INDEX_NOT_READY, behind.reason());
 
         answers.next = answer(7);
         assertThrows(

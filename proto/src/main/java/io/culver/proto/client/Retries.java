@@ -1,5 +1,6 @@
 package io.culver.proto.client;
 
+import io.culver.model.Cause;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.proto.GrpcErrors;
@@ -49,6 +50,9 @@ final class Retries {
      */
     void afterRead(StatusRuntimeException failure) {
         RuntimeException meaning = GrpcErrors.fromRead(failure);
+        if (meaning instanceof MailException refusal && refusal.has(Cause.INDEX_NOT_READY)) {
+            throw refusal; // the caller repeats the search once it has released its turn
+        }
         boolean isTransient = GrpcErrors.isNodeLost(failure) || isOverload(meaning);
         if (!isTransient || !retry(meaning, GrpcErrors.refusal(failure).isPresent())) {
             throw meaning;

@@ -142,6 +142,11 @@ public final class Effort implements RequestContext.Scheduled {
         }
     }
 
+    /** Whether the client of this thread's request has disconnected. */
+    public static boolean isClientGone() {
+        return current().filter(it -> it.isClientGone.getAsBoolean()).isPresent();
+    }
+
     /** This order, for a sort that may take long. */
     public static <T> Comparator<T> givingWay(Comparator<T> order) {
         var comparisons = new int[1];

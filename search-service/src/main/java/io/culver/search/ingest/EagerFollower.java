@@ -1,6 +1,7 @@
 package io.culver.search.ingest;
 
 import io.culver.model.AccountId;
+import io.culver.model.Cause;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.ModSeq;
@@ -90,7 +91,7 @@ public final class EagerFollower {
                 follower.awaitIndexed(seq, account, caller);
             }
         } catch (CancelledException _) {
-            throw new MailException(MailError.UNAVAILABLE, "Search index is still being built");
+            throw Cause.INDEX_NOT_READY.refusal();
         }
     }
 

@@ -1,6 +1,7 @@
 package io.culver.search.query;
 
 import io.culver.model.AccountId;
+import io.culver.model.Cause;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.ModSeq;
@@ -70,8 +71,8 @@ public final class FindMessages {
      * @param indexWait cancelled when the caller no longer waits for new messages to be read or
      *     indexed; then those before them are searched; may be the same as {@code caller}
      * @throws MailException INVALID or LIMIT for criteria that cannot be searched, LIMIT if the
-     *     search takes longer than the caller waits, with a fuzzy key including the wait for the
-     *     index, UNAVAILABLE if the index cannot be brought up to {@code minSeq}
+     *     search takes longer than the caller waits, UNAVAILABLE if the index cannot be brought up
+     *     to {@code minSeq}
      */
     public Found find(
             AccountId account,
@@ -104,11 +105,8 @@ public final class FindMessages {
                     mending.accept(account, indexWait);
                 }
             } catch (CancelledException _) {
-                if (caller.shouldExit() && needIndex(all)) {
-                    throw SearchLimits.Exceeded.QUERY_TIME.refusal();
-                } else if (caller.shouldExit()) {
-                    throw new MailException(
-                            MailError.UNAVAILABLE, "Search index is still being built");
+                if (caller.shouldExit()) {
+                    throw Cause.INDEX_NOT_READY.refusal();
                 }
                 return searchRenewed(account, all, ModSeq.ZERO, caller)
                         .orElseGet(() -> Found.nothing(criteria.size()));
@@ -179,7 +177,10 @@ public final class FindMessages {
         try {
             return caller.await(threads.submit(() -> searchNow(account, queries, minSeq, caller)));
         } catch (CancelledException _) {
-            throw SearchLimits.Exceeded.QUERY_TIME.refusal();
+            // After an upgrade, a busy machine can take that long to open the index.
+            throw indexes.isOpen(account)
+                    ? SearchLimits.Exceeded.QUERY_TIME.refusal()
+                    : Cause.INDEX_NOT_READY.refusal();
         }
     }
 

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.model.AccountId;
+import io.culver.model.Cause;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.ModSeq;
@@ -25,6 +26,7 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -80,9 +82,26 @@ class FindMessagesTest {
         assertEquals(MailError.UNAVAILABLE, refusal(seq));
     }
 
+    @Test
+    void aSearchWhoseIndexIsNotOpenedInTimeCanBeRepeated() {
+        ModSeq seq = feed.append(ACCOUNT, "Subject: tea\r\n\r\n");
+        var free = new CompletableFuture<Boolean>();
+        var _ = threads.submit(free::join);
+        caller.cancel();
+        try {
+            var refusal =
+                    assertThrows(
+                            MailException.class,
+                            () -> messages.find(ACCOUNT, TEA, seq, caller, caller));
+            assertEquals(Cause.INDEX_NOT_READY, refusal.reason());
+        } finally {
+            free.complete(true);
+        }
+    }
+
     /** It cannot be answered in any other way. */
     @Test
-    void aFuzzySearchThatWaitsTooLongForTheIndexFailsWithLimit() {
+    void aFuzzySearchThatWaitsTooLongForTheIndexCanBeRepeated() {
         ModSeq seq = feed.append(ACCOUNT, "Subject: tea\r\n\r\n");
         feed.setWhenStuck(caller::cancel);
         feed.setStuck(true);
@@ -92,7 +111,7 @@ class FindMessagesTest {
                 assertThrows(
                         MailException.class,
                         () -> messages.find(ACCOUNT, fuzzy, seq, caller, caller));
-        assertEquals(MailError.LIMIT, refusal.error());
+        assertEquals(Cause.INDEX_NOT_READY, refusal.reason());
     }
 
     /** The caller scans the messages that the index lacks. */
