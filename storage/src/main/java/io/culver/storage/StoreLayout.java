@@ -1,5 +1,6 @@
 package io.culver.storage;
 
+import io.culver.runtime.probe.Latency;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -11,14 +12,14 @@ import java.util.UUID;
  * @param id tells this store from all others, also from its restored backups; operators read it.
  *     Stores in memory all have the same, as they have no mail to keep.
  * @param nodes empty for a store in this process
- * @param delay how long a small read takes, if this process probes the store
+ * @param latency how long small reads take, if this process probes the store
  * @param randomId of a keyspace, whose {@code id} may be that of another one
  */
 public record StoreLayout(
         Kind kind,
         String id,
         List<Node> nodes,
-        Optional<Duration> delay,
+        Optional<Latency> latency,
         Optional<UUID> randomId,
         List<StoreRisk> risks) {
     public enum Kind {

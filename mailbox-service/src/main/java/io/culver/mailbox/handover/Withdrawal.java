@@ -1,12 +1,11 @@
 package io.culver.mailbox.handover;
 
 import io.culver.proto.routing.NodeCondition;
-import io.culver.proto.routing.StoreCondition;
 import io.culver.proto.routing.Weight;
 import io.culver.runtime.probe.Delays;
 import io.culver.runtime.probe.Ejection;
+import io.culver.runtime.probe.Latency;
 import io.culver.runtime.probe.Slowness;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -29,10 +28,7 @@ public final class Withdrawal {
     /** For how many ticks each peer has been ready. */
     private final Map<String, Integer> ages = new HashMap<>();
 
-    private boolean isRejoining;
-
     private volatile Optional<Boolean> readiness = Optional.empty();
-    private volatile Optional<StoreCondition> condition = Optional.empty();
 
     /**
      * Changes nothing before the first tick.
@@ -50,54 +46,70 @@ public final class Withdrawal {
             return condition.store().isPresent();
         }
 
-        boolean isOut() {
-            return weight.isPassedOver() || condition.hasFailingStore();
+        /** Whether the node is ejected, or would be if fewer nodes were. */
+        boolean isOut(List<Latency> stores, List<Latency> nodes) {
+            return weight.isPassedOver()
+                    || condition.latency().isOutlier(nodes)
+                    || (reports() && condition.store().orElseThrow().isOutlier(stores));
         }
-
-        boolean isRecovering() {
-            return condition.store().filter(StoreCondition::isRecovering).isPresent();
-        }
-    }
-
-    /** What this node reports of its store; absent before the first tick. */
-    public Optional<StoreCondition> condition() {
-        return condition;
     }
 
     /**
      * To be called once a tick.
      *
-     * @param delay of this node's store
+     * @param store how long the store takes to answer this node
      * @param ready the other nodes, by their names
      */
-    public synchronized void tick(Duration delay, Map<String, Peer> ready) {
+    public synchronized void tick(Latency store, Map<String, Peer> ready) {
         List<Peer> peers = settled(ready);
-        List<Duration> all = new ArrayList<>(List.of(delay));
-        peers.forEach(it -> all.add(it.condition.storeDelay()));
+        List<Latency> all = new ArrayList<>(List.of(store));
+        peers.forEach(it -> all.add(it.condition.store().orElse(Latency.SILENT)));
         boolean wasEjected = ejection.isEjected();
-        ejection.tick(delay, all, peers.stream().anyMatch(Peer::isRecovering));
-        boolean isNeeded =
-                !Slowness.areHalfSound(all) || (ejection.isRecovering() && areTooManyOut(peers));
-        if (isNeeded && ejection.isEjected()) {
-            ejection.end();
+        ejection.tick(store, all);
+        if (wasEjected) {
+            returnIfDue(peers, all);
+        } else if (ejection.isEjected()) {
+            withdraw(store);
         }
-        if (ejection.isEjected() && !wasEjected) {
-            log.atWarn()
-                    .addKeyValue("delay", delay)
-                    .log("Store fails or is slow at this node; other nodes take its accounts");
-            weight.withdraw();
-        } else if (wasEjected && !ejection.isEjected()) {
-            resume(isNeeded);
-        }
-        isRejoining &= weight.current().isJoining();
-        condition = Optional.of(new StoreCondition(delay, isRejoining || ejection.isRecovering()));
-
         boolean areMostReporting = 2 * peers.stream().filter(Peer::reports).count() >= all.size();
-        boolean isCutOff = ejection.isEjected() && Slowness.isFailing(delay);
+        boolean isCutOff = ejection.isEjected() && Slowness.isFailing(store.median());
         readiness = areMostReporting ? Optional.of(!isCutOff) : Optional.empty();
     }
 
-    /** Without nodes that have only just started: their first reports take a few ticks. */
+    private void withdraw(Latency store) {
+        log.atWarn()
+                .addKeyValue("delay", store.median())
+                .addKeyValue("slow_seconds", store.slowSeconds())
+                .log("Store fails or is slow at this node; other nodes take its accounts");
+        weight.withdraw();
+    }
+
+    /** A node that is needed takes its full weight at once. Otherwise it waits, and then joins. */
+    private void returnIfDue(List<Peer> peers, List<Latency> stores) {
+        boolean mustMakeRoom = ejection.recoveredTicks() > 0 && areTooManyOut(peers, stores);
+        if (mustMakeRoom || !Slowness.areHalfSound(Latency.medians(stores))) {
+            ejection.end();
+            resume(Weight.FULL);
+        } else if (!ejection.isEjected()) {
+            resume(Weight.NONE);
+            rejoin.run();
+        }
+    }
+
+    /** Whether more than half of all nodes are out, if this one is. */
+    private static boolean areTooManyOut(List<Peer> peers, List<Latency> stores) {
+        List<Latency> nodes = new ArrayList<>(List.of(Latency.NONE));
+        peers.forEach(it -> nodes.add(it.condition.latency()));
+        long out = 1 + peers.stream().filter(it -> it.isOut(stores, nodes)).count();
+        return 2 * out > nodes.size();
+    }
+
+    private void resume(Weight first) {
+        log.atInfo().addKeyValue("needed", first.isFull()).log("Node takes accounts again");
+        weight.resume(first);
+    }
+
+    /** Leaves out nodes that have only just started, as their first reports take a few ticks. */
     private List<Peer> settled(Map<String, Peer> ready) {
         ages.keySet().retainAll(ready.keySet());
         List<Peer> settled = new ArrayList<>();
@@ -117,18 +129,5 @@ public final class Withdrawal {
      */
     public Optional<Boolean> readiness() {
         return readiness;
-    }
-
-    private static boolean areTooManyOut(List<Peer> peers) {
-        return 2 * (peers.stream().filter(Peer::isOut).count() + 1) > peers.size() + 1;
-    }
-
-    private void resume(boolean isNeeded) {
-        log.atInfo().addKeyValue("needed", isNeeded).log("Node takes accounts again");
-        weight.resume(isNeeded ? Weight.FULL : Weight.NONE);
-        isRejoining = !isNeeded;
-        if (isRejoining) {
-            rejoin.run();
-        }
     }
 }

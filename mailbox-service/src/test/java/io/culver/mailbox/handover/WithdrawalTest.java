@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.proto.routing.NodeCondition;
 import io.culver.proto.routing.Weight;
+import io.culver.runtime.probe.Latency;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -19,10 +20,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Nodes that know each other's weights at once, and each other's reports a tick later. */
 class WithdrawalTest {
     private static final int FAILS = 5000;
+    private static final int PAUSES = -1000;
 
     private final List<OwnWeight> weights = new ArrayList<>();
     private final List<Withdrawal> nodes = new ArrayList<>();
     private final List<Integer> rejoined = new ArrayList<>();
+    private final Map<Integer, Latency> stores = new HashMap<>();
+    private final Map<Integer, Latency> links = new HashMap<>();
     private int mostOut;
 
     private void start(int count) {
@@ -38,8 +42,8 @@ class WithdrawalTest {
     private Withdrawal.Peer seen(int node) {
         var condition =
                 new NodeCondition(
-                        Duration.ZERO,
-                        nodes.get(node).condition(),
+                        links.getOrDefault(node, Latency.NONE),
+                        Optional.ofNullable(stores.get(node)),
                         Map.of(),
                         List.of(),
                         Optional.empty(),
@@ -59,7 +63,7 @@ class WithdrawalTest {
             for (int node = 0; node < millis.length; node++) {
                 Map<String, Withdrawal.Peer> others = new HashMap<>(all);
                 others.remove("node " + node);
-                nodes.get(node).tick(Duration.ofMillis(millis[node]), others);
+                nodes.get(node).tick(probeStore(node, millis[node]), others);
             }
             mostOut =
                     Math.max(
@@ -70,6 +74,15 @@ class WithdrawalTest {
                                             .count());
         }
         return weights.stream().map(it -> it.current().percent()).toList();
+    }
+
+    /** A negative delay is that of one probe in a pause, which is too short to move the median. */
+    private Latency probeStore(int node, int millis) {
+        long before = stores.getOrDefault(node, Latency.NONE).slowTicks();
+        long slowTicks = before << 1 | (Math.abs(millis) >= 500 ? 1 : 0);
+        var store = new Latency(Duration.ofMillis(Math.max(1, millis)), slowTicks);
+        stores.put(node, store);
+        return store;
     }
 
     private void startThree() {
@@ -115,6 +128,47 @@ class WithdrawalTest {
         tick(2, 1, 1, 1);
         assertEquals(List.of(100, 100, 0), tick(6, 1, 1, FAILS));
         assertEquals(1, mostOut);
+    }
+
+    @Test
+    void aNodeThatWaitsToReturnMakesRoomForOneWhoseStoreIsSlow() {
+        start(2);
+        tick(30, 1, 1);
+        tick(30, 1000, 1);
+        assertEquals(List.of(0, 100), tick(6, 1, 1));
+        assertEquals(List.of(100, 0), tick(5, 1, 1000));
+        assertEquals(1, mostOut);
+    }
+
+    /** Until then, callers have no room to eject the slow one. */
+    @Test
+    void aNodeThatWaitsToReturnMakesRoomForOneThatAnswersLate() {
+        startThree();
+        tick(30, 1, 1000, 1);
+        links.put(2, new Latency(Duration.ofSeconds(1), 0));
+        assertEquals(List.of(100, 0, 100), tick(1, 1, 1000, 1));
+        assertEquals(List.of(100, 100, 100), tick(1, 1, 1, 1));
+    }
+
+    @Test
+    void aNodeWhoseStoreKeepsPausingGivesUpItsWeight() {
+        startThree();
+        for (int i = 0; i < 50; i++) {
+            tick(2, 1, PAUSES, 1);
+            assertEquals(List.of(100, i < 5 ? 100 : 0, 100), tick(4, 1, 1, 1));
+        }
+    }
+
+    @Test
+    void nobodyMovesIfTheStoreKeepsPausingForAll() {
+        startThree();
+        for (int i = 0; i < 50; i++) {
+            tick(2, PAUSES, 1, 1);
+            tick(1, PAUSES, PAUSES, PAUSES);
+            tick(1, 1, PAUSES, PAUSES);
+            tick(4, 1, 1, 1);
+        }
+        assertEquals(0, mostOut);
     }
 
     @Test

@@ -1,7 +1,7 @@
 package io.culver.proto.routing;
 
 import io.culver.model.SickNeighbour;
-import io.culver.runtime.probe.Delays;
+import io.culver.runtime.probe.Latency;
 import io.culver.runtime.probe.Slowness;
 import java.time.Duration;
 import java.util.List;
@@ -11,8 +11,9 @@ import java.util.Optional;
 /**
  * What this process has learnt of a ready node by probing it.
  *
- * @param delay how long the node takes to answer a probe
- * @param store absent for search nodes, and while the node does not answer
+ * @param latency how long the node takes to answer probes
+ * @param store how long its store takes to answer it; absent for search nodes, and while the node
+ *     does not answer
  * @param avoided the nodes that its callers avoid, each with one of these callers
  * @param sickNeighbours see {@link ProbeService#report}
  * @param clockOffset how far its clock is ahead of this process's
@@ -20,16 +21,20 @@ import java.util.Optional;
  * @param isPlain whether it has no master keys; absent while the node does not answer
  */
 public record NodeCondition(
-        Duration delay,
-        Optional<StoreCondition> store,
+        Latency latency,
+        Optional<Latency> store,
         Map<String, String> avoided,
         List<SickNeighbour> sickNeighbours,
         Optional<Duration> clockOffset,
         Optional<Boolean> isFinalized,
         Optional<Boolean> isPlain) {
+    public Duration delay() {
+        return latency.median();
+    }
+
     /** The store's delay. A store without a report counts as one that fails. */
     public Duration storeDelay() {
-        return store.map(StoreCondition::delay).orElse(Delays.FAILED);
+        return store.orElse(Latency.SILENT).median();
     }
 
     /** Whether the node has reported that its store fails. */

@@ -6,6 +6,7 @@ import io.culver.proto.mailbox.v1.ProbeRequest;
 import io.culver.proto.mailbox.v1.ProbeResponse;
 import io.culver.proto.mailbox.v1.ProbesGrpc;
 import io.culver.runtime.probe.Delays;
+import io.culver.runtime.probe.Latency;
 import io.culver.runtime.probe.Slowness;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
@@ -39,7 +40,7 @@ public final class ProbeService extends ProbesGrpc.ProbesImplBase {
 
     private final Set<Prober> streams = ConcurrentHashMap.newKeySet();
     private volatile Map<String, String> avoided = Map.of();
-    private volatile Optional<StoreCondition> store = Optional.empty();
+    private volatile Optional<Latency> store = Optional.empty();
     private volatile Supplier<List<SickNeighbour>> sickNeighbours = List::of;
     private volatile BooleanSupplier isFinalized = () -> false;
     private volatile boolean isPlain;
@@ -71,7 +72,7 @@ public final class ProbeService extends ProbesGrpc.ProbesImplBase {
     }
 
     /** Prepares the next responses, and {@link #avoided}. A mailbox node calls this once a tick. */
-    public void tick(Optional<StoreCondition> own) {
+    public void tick(Optional<Latency> own) {
         store = own;
         Map<String, String> all = new HashMap<>();
         for (Report caller : callers()) {
@@ -136,7 +137,10 @@ public final class ProbeService extends ProbesGrpc.ProbesImplBase {
                         .setIsFinalized(isFinalized.getAsBoolean())
                         .setIsPlain(isPlain)
                         .addAllSickNeighbours(SickNeighbourCodec.encode(sickNeighbours.get()));
-        store.ifPresent(it -> response.setStore(it.encode()));
+        store.ifPresent(it ->
+                response.getStoreBuilder()
+                        .setDelayMillis(Math.toIntExact(it.median().toMillis()))
+                        .setHealthySeconds(~it.slowTicks()));
         avoided.forEach(
                 (node, caller) -> response.addAvoidedBuilder().setNode(node).setCaller(caller));
         return response.build();

@@ -5,6 +5,7 @@ import io.culver.proto.mailbox.v1.ProbeRequest;
 import io.culver.proto.mailbox.v1.ProbeResponse;
 import io.culver.proto.mailbox.v1.ProbesGrpc;
 import io.culver.runtime.probe.Delays;
+import io.culver.runtime.probe.Latency;
 import io.culver.runtime.probe.Slowness;
 import io.grpc.Channel;
 import io.grpc.Context;
@@ -31,7 +32,7 @@ final class ProbeStream {
 
     private final Channel node;
     private final InstantSource clock;
-    private final Delays delays = new Delays();
+    private final Delays delays;
 
     /** Not the current context: that may belong to any call, and would end the stream with it. */
     private final Context.CancellableContext context = Context.ROOT.withCancellation();
@@ -41,7 +42,8 @@ final class ProbeStream {
 
     private record Received(ProbeResponse response, long time, Duration clockOffset) {}
 
-    ProbeStream(Channel node, InstantSource clock) {
+    ProbeStream(Channel node, InstantSource clock, Delays delays) {
+        this.delays = delays;
         this.clock = clock;
         this.node = node;
     }
@@ -67,18 +69,24 @@ final class ProbeStream {
                 fresh.map(Received::response).orElseGet(ProbeResponse::getDefaultInstance);
         Map<String, String> avoided = new HashMap<>();
         response.getAvoidedList().forEach(it -> avoided.put(it.getNode(), it.getCaller()));
+        Latency latency = delays.latency(now);
         return new NodeCondition(
-                delays.median(now),
-                response.hasStore()
-                        ? Optional.of(StoreCondition.decode(response.getStore()))
-                        : Optional.empty(),
+                latency,
+                response.hasStore() ? Optional.of(decode(response.getStore())) : Optional.empty(),
                 Map.copyOf(avoided),
                 SickNeighbourCodec.decode(response.getSickNeighboursList()),
                 // A late response has an old time.
-                fresh.map(Received::clockOffset)
-                        .filter(_ -> !Slowness.isFailing(delays.median(now))),
+                fresh.map(Received::clockOffset).filter(_ -> !Slowness.isFailing(latency.median())),
                 fresh.map(it -> it.response.getIsFinalized()),
                 fresh.map(it -> it.response.getIsPlain()));
+    }
+
+    /**
+     * A store without reported seconds counts as often slow, so no node withdraws in its favour.
+     */
+    private static Latency decode(ProbeResponse.StoreCondition store) {
+        Duration median = Duration.ofMillis(Integer.toUnsignedLong(store.getDelayMillis()));
+        return new Latency(median, ~store.getHealthySeconds());
     }
 
     void close() {

@@ -7,6 +7,7 @@ import static io.grpc.ConnectivityState.SHUTDOWN;
 import static io.grpc.ConnectivityState.TRANSIENT_FAILURE;
 
 import io.culver.proto.mailbox.v1.ProbeRequest;
+import io.culver.runtime.probe.Delays;
 import io.culver.runtime.probe.Slowness;
 import io.grpc.ConnectivityState;
 import io.grpc.ConnectivityStateInfo;
@@ -54,6 +55,7 @@ final class RendezvousBalancer extends LoadBalancer {
     private static final class Node {
         private final String name;
         private final Subchannel subchannel;
+        private final Delays delays = new Delays();
         private ConnectivityState state = IDLE;
         private Weight weight = Weight.FULL;
 
@@ -134,7 +136,10 @@ final class RendezvousBalancer extends LoadBalancer {
     private void tick() {
         Map<String, NodeCondition> conditions = new HashMap<>();
         for (Node node : nodes.values()) {
-            if (node.probes != null) {
+            if (node.probes == null) {
+                node.delays.tickUnconnected();
+            } else {
+                node.delays.tick(System.nanoTime());
                 conditions.put(node.name, node.probes.condition());
             }
         }
@@ -219,7 +224,8 @@ final class RendezvousBalancer extends LoadBalancer {
     private void follow(Node node) {
         node.stopFollowing();
         if (node.state == READY && ring.clock().isPresent()) {
-            node.probes = new ProbeStream(node.subchannel.asChannel(), ring.clock().get());
+            node.probes =
+                    new ProbeStream(node.subchannel.asChannel(), ring.clock().get(), node.delays);
         }
         if (node.state == READY && ring.isWeighted()) {
             node.weight = Weight.NONE;

@@ -1,9 +1,9 @@
 package io.culver.proto.routing;
 
 import io.culver.runtime.probe.Delays;
+import io.culver.runtime.probe.Latency;
 import io.culver.runtime.probe.Outliers;
 import io.culver.runtime.probe.Slowness;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +20,8 @@ final class SickNodes {
 
     /** After an outage of the store, nodes reconnect one by one. */
     static final int TICKS_TO_RECONNECT = 15;
+
+    private static final Latency WITHOUT_STORE = new Latency(Delays.FAILED, 0);
 
     private final Outliers<String> outliers = new Outliers<>();
     private int ticksWithSoundStores;
@@ -39,11 +41,12 @@ final class SickNodes {
         ticksWithSoundStores =
                 areHalfSound ? Math.min(ticksWithSoundStores + 1, TICKS_TO_RECONNECT) : 0;
         boolean areStoresSound = ticksWithSoundStores == TICKS_TO_RECONNECT;
-        Map<String, Duration> delays = new HashMap<>();
+        Map<String, Latency> latencies = new HashMap<>();
         ready.forEach((name, it) ->
-                delays.put(
-                        name, areStoresSound && it.hasFailingStore() ? Delays.FAILED : it.delay()));
-        ejected = outliers.tick(delays, known);
+                latencies.put(
+                        name,
+                        areStoresSound && it.hasFailingStore() ? WITHOUT_STORE : it.latency()));
+        ejected = outliers.tick(latencies, known);
     }
 
     /**

@@ -3,7 +3,7 @@ package io.culver.proto.routing;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.time.Duration;
+import io.culver.runtime.probe.Latency;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,7 +16,7 @@ class PlainStoreTest {
 
     private static NodeCondition node(Optional<Boolean> isPlain) {
         return new NodeCondition(
-                Duration.ZERO,
+                Latency.NONE,
                 Optional.empty(),
                 Map.of(),
                 List.of(),

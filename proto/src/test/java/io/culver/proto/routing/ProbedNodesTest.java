@@ -2,6 +2,7 @@ package io.culver.proto.routing;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.model.AccountId;
 import io.culver.model.Cause;
@@ -17,6 +18,7 @@ import io.culver.proto.search.v1.AdvanceRequest;
 import io.culver.proto.search.v1.AdvanceResponse;
 import io.culver.proto.search.v1.SearchGrpc;
 import io.culver.proto.server.Unary;
+import io.culver.runtime.probe.Latency;
 import io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
@@ -69,7 +71,7 @@ class ProbedNodesTest {
 
     private void start(String name) throws IOException {
         var answers = new ProbeService(InstantSource.system());
-        answers.tick(Optional.of(new StoreCondition(Duration.ZERO, false)));
+        answers.tick(Optional.of(Latency.NONE));
         probes.put(name, answers);
         var search =
                 new SearchGrpc.SearchImplBase() {
@@ -178,9 +180,7 @@ class ProbedNodesTest {
 
     @Test
     void noCallIsRepeatedElsewhereIfTheStoreIsSlowThereToo() throws InterruptedException {
-        probes.values()
-                .forEach(it ->
-                        it.tick(Optional.of(new StoreCondition(Duration.ofSeconds(2), false))));
+        probes.values().forEach(it -> it.tick(Optional.of(new Latency(Duration.ofSeconds(2), 0))));
         await(() -> allReport(it -> it.storeDelay().isPositive()));
         refusals.put(own, Neighbour.STORE.failure());
         assertThrows(MailException.class, this::call);
@@ -191,6 +191,32 @@ class ProbedNodesTest {
     void aSecondRequestGoesToTheNextNode() {
         nodes.ask(caller.secondOf(ACCOUNT), ACCOUNT);
         assertEquals(List.of(other), called);
+    }
+
+    @Test
+    void aNodeKeepsItsSlowSecondsWhenItLosesItsConnection()
+            throws IOException, InterruptedException {
+        hanging.add(own);
+        await(() -> slowSeconds() >= 3);
+        nodes.stop(own);
+        await(() -> !caller.ring().conditions().containsKey(own));
+        hanging.clear();
+        start(own);
+        nodes.reconnect();
+        await(() -> caller.ring().conditions().containsKey(own));
+        assertTrue(slowSeconds() >= 3);
+    }
+
+    private int slowSeconds() {
+        return Objects.requireNonNull(caller.ring().conditions().get(own)).latency().slowSeconds();
+    }
+
+    @Test
+    void callersLearnWhenTheStoreOfANodeWasSlow() throws InterruptedException {
+        var store = new Latency(Duration.ofMillis(3), 0b1101);
+        probes.values().forEach(it -> it.tick(Optional.of(store)));
+        await(() -> allReport(it -> it.storeDelay().isPositive()));
+        assertTrue(allReport(it -> it.store().equals(Optional.of(store))));
     }
 
     @Test

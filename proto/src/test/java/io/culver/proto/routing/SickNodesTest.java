@@ -3,6 +3,7 @@ package io.culver.proto.routing;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.culver.model.AccountId;
+import io.culver.runtime.probe.Latency;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -15,9 +16,9 @@ class SickNodesTest {
     private final SickNodes sick = new SickNodes();
 
     private static NodeCondition node(int delay, int storeDelay) {
-        var store = new StoreCondition(Duration.ofMillis(storeDelay), false);
+        var store = new Latency(Duration.ofMillis(storeDelay), 0);
         return new NodeCondition(
-                Duration.ofMillis(delay),
+                new Latency(Duration.ofMillis(delay), 0),
                 Optional.of(store),
                 Map.of(),
                 List.of(),

@@ -4,8 +4,8 @@ import java.time.Duration;
 import java.util.Arrays;
 
 /**
- * How long the last probes of one node have taken. Times are of {@link System#nanoTime}.
- * Thread-safe.
+ * How long the last probes of one node have taken, and when it was slow in the last minute. It
+ * outlasts the node's connections. Times are of {@link System#nanoTime}. Thread-safe.
  */
 public final class Delays {
     /** What a failed probe counts as, and the most that any probe does. */
@@ -21,6 +21,7 @@ public final class Delays {
     private final long[] begun = new long[WINDOW];
     private final long[] taken = new long[WINDOW];
     private long count;
+    private long slowTicks;
 
     /** Notes that a probe is sent, and returns its number. */
     public synchronized long begin(long now) {
@@ -45,12 +46,26 @@ public final class Delays {
         }
     }
 
+    /** To be called once a tick while the node is connected, before the next probe is sent. */
+    public synchronized void tick(long now) {
+        slowTicks = slowTicks << 1 | (Slowness.isSound(last(now)) ? 0 : 1);
+    }
+
+    /**
+     * To be called once a tick while the node is not connected. If it fell silent before it lost
+     * the connection, it is still silent. Otherwise it has stopped, which is not held against it.
+     */
+    public synchronized void tickUnconnected() {
+        slowTicks = slowTicks << 1 | (slowTicks & 1);
+        Arrays.fill(taken, 0);
+    }
+
     /** A probe without a result counts with the time that it has waited so far. */
-    public synchronized Duration median(long now) {
+    public synchronized Latency latency(long now) {
         long[] all = new long[WINDOW];
         Arrays.setAll(all, slot -> nanos(slot, now));
         Arrays.sort(all);
-        return Duration.ofNanos(all[WINDOW / 2]);
+        return new Latency(Duration.ofNanos(all[WINDOW / 2]), slowTicks);
     }
 
     /** The delay of the last probe alone. */

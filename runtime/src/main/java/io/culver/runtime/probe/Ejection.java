@@ -1,6 +1,5 @@
 package io.culver.runtime.probe;
 
-import java.time.Duration;
 import java.util.Collection;
 
 /**
@@ -8,82 +7,90 @@ import java.util.Collection;
  * process that was paused concludes nothing from that. Not thread-safe.
  */
 public final class Ejection {
-    /** Longer than the reports of nodes are apart when the same fault hits all of them. */
+    /** This is longer than the reports of nodes are apart when the same fault hits all of them. */
     static final int TICKS_TO_EJECT = 5;
 
-    /** For how long a node must be sound before it returns. That doubles with each ejection. */
+    /** For how long a node must be healthy before it returns. That doubles with each ejection. */
     static final int FIRST_HOLD = 20;
 
-    /** With the time for joining, a sound node has its share within five minutes. */
+    /** With the time for joining, a healthy node has its share within five minutes. */
     static final int LONGEST_HOLD = 160;
 
-    /** A node that has been sound for this long begins with the first hold again. */
+    /** A node that has been in use for this long begins with the first hold again. */
     static final int MEMORY = 30 * 60;
 
-    /** After an outage, nodes reconnect one by one; after a return, the others' load falls. */
+    /** After an outage, nodes have this long to reconnect. */
     static final int SETTLING = 10;
 
-    private boolean isEjected;
-    private int slowTicks;
-    private int soundTicks = MEMORY;
-    private int settlingTicks;
+    private sealed interface State {}
+
+    /** The node gets work. */
+    private record Healthy() implements State {}
+
+    /** The node gets work, but has been far slower than the others for these ticks in a row. */
+    private record Suspect(int ticks) implements State {}
+
+    /** The node gets work and is not judged, as most nodes were slow these ticks ago. */
+    private record Settling(int ticks) implements State {}
+
+    /** The node gets no work, and is still slow. */
+    private record Ejected() implements State {}
+
+    /** The node gets no work yet, but has been healthy for these ticks in a row. */
+    private record Recovering(int ticks) implements State {}
+
+    private State state = new Healthy();
+    private int ticksInUse = MEMORY;
     private int hold;
 
     /**
      * To be called once a tick.
      *
-     * @param all the delays of all nodes, including this one
-     * @param isAnotherRecovering whether {@link #isRecovering} holds for another node. If this one
-     *     is slow only now, the cause may be work that has moved here, and would follow to the next
-     *     node.
+     * @param all the latencies of all nodes, including this one
      */
-    public void tick(Duration delay, Collection<Duration> all, boolean isAnotherRecovering) {
-        if (!Slowness.areHalfSound(all)) {
-            end();
-            settlingTicks = SETTLING;
-        } else if (settlingTicks > 0) {
-            settlingTicks--;
-        } else if (Slowness.isFarSlower(delay, all)
-                && (isEjected || !isAnotherRecovering || Slowness.isFailing(delay))) {
-            countSlow();
-        } else {
-            countSound();
-        }
+    public void tick(Latency own, Collection<Latency> all) {
+        state = next(own, all);
+        ticksInUse = isEjected() ? 0 : Math.min(ticksInUse + 1, MEMORY);
     }
 
-    private void countSlow() {
-        if (isEjected || ++slowTicks == TICKS_TO_EJECT) {
-            if (!isEjected) {
-                hold = soundTicks >= MEMORY ? FIRST_HOLD : Math.min(2 * hold, LONGEST_HOLD);
-            }
-            isEjected = true;
-            slowTicks = 0;
-            soundTicks = 0;
+    private State next(Latency own, Collection<Latency> all) {
+        if (!Slowness.areHalfSound(Latency.medians(all))) {
+            return new Settling(0);
         }
+        boolean isSlow = own.isOutlier(all);
+        return switch (state) {
+            case Settling(int ticks) ->
+                    ticks + 1 < SETTLING ? new Settling(ticks + 1) : new Healthy();
+            case Healthy _, Suspect _ when own.keepsPausing(all) -> eject();
+            case Healthy _ -> isSlow ? new Suspect(1) : state;
+            case Suspect _ when !isSlow -> new Healthy();
+            case Suspect(int ticks) ->
+                    ticks + 1 < TICKS_TO_EJECT ? new Suspect(ticks + 1) : eject();
+            case Ejected _, Recovering _ when isSlow -> new Ejected();
+            case Ejected _ -> new Recovering(1);
+            case Recovering(int ticks) ->
+                    ticks + 1 < hold ? new Recovering(ticks + 1) : new Healthy();
+        };
     }
 
-    private void countSound() {
-        slowTicks = 0;
-        soundTicks = Math.min(soundTicks + 1, MEMORY);
-        isEjected &= soundTicks < hold;
+    private State eject() {
+        hold = ticksInUse == MEMORY ? FIRST_HOLD : Math.min(2 * hold, LONGEST_HOLD);
+        return new Ejected();
     }
 
     /** Ends an ejection early, as the node is needed. */
     public void end() {
-        isEjected = false;
-        slowTicks = 0;
-        soundTicks = Math.max(soundTicks, hold + SETTLING);
+        if (isEjected()) {
+            state = new Healthy();
+        }
     }
 
     public boolean isEjected() {
-        return isEjected;
+        return state instanceof Ejected || state instanceof Recovering;
     }
 
-    /**
-     * Whether the node has become sound since it was ejected, and waits to return or has just
-     * returned.
-     */
-    public boolean isRecovering() {
-        return soundTicks > 0 && soundTicks < hold + SETTLING;
+    /** For how long an ejected node has been healthy again; 0 while it is slow or in use. */
+    public int recoveredTicks() {
+        return state instanceof Recovering(int ticks) ? ticks : 0;
     }
 }

@@ -1,6 +1,5 @@
 package io.culver.runtime.probe;
 
-import java.time.Duration;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -16,25 +15,26 @@ public final class Outliers<N> {
     private final Map<N, Ejection> ejections = new HashMap<>();
 
     /**
-     * To be called once a tick. Returns the ejected nodes, those that are still slow first. The
-     * caller must take at most half of its nodes.
+     * To be called once a tick. Returns the ejected nodes: those that are still slow first, and the
+     * one that has been healthy longest last. At most half of the connected nodes are among them.
      *
-     * @param delays of the connected nodes
-     * @param known all nodes: one that reconnects keeps its history
+     * @param known all nodes: one that loses its connection stays ejected
      */
-    public List<N> tick(Map<N, Duration> delays, Collection<? extends N> known) {
+    public List<N> tick(Map<N, Latency> connected, Collection<? extends N> known) {
         ejections.keySet().retainAll(known);
-        List<N> recovering = delays.keySet().stream().filter(it -> of(it).isRecovering()).toList();
-        for (Map.Entry<N, Duration> node : delays.entrySet()) {
-            boolean isAnotherRecovering =
-                    recovering.stream().anyMatch(it -> !it.equals(node.getKey()));
-            of(node.getKey()).tick(node.getValue(), delays.values(), isAnotherRecovering);
-        }
-        return delays.keySet().stream()
+        connected.forEach((node, latency) -> of(node).tick(latency, connected.values()));
+        ejected().stream()
+                .filter(connected::containsKey)
+                .skip(connected.size() / 2)
+                .forEach(it -> of(it).end());
+        return ejected();
+    }
+
+    private List<N> ejected() {
+        Comparator<N> byRecovery = Comparator.comparingInt(it -> of(it).recoveredTicks());
+        return ejections.keySet().stream()
                 .filter(it -> of(it).isEjected())
-                .sorted(
-                        Comparator.comparing((N it) -> of(it).isRecovering())
-                                .thenComparing(String::valueOf))
+                .sorted(byRecovery.thenComparing(String::valueOf))
                 .toList();
     }
 

@@ -48,7 +48,7 @@ public final class Slowness {
                 && areHalf(all, it -> it.multipliedBy(FAR).compareTo(delay) <= 0);
     }
 
-    private static boolean areHalf(Collection<Duration> all, Predicate<Duration> condition) {
+    static <T> boolean areHalf(Collection<T> all, Predicate<T> condition) {
         return 2 * all.stream().filter(condition).count() >= all.size();
     }
 }

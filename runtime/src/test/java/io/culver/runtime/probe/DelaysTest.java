@@ -22,10 +22,10 @@ class DelaysTest {
     void aPauseOfThreeProbesChangesNothing() {
         probe(7, Duration.ofMillis(1));
         probe(3, Duration.ofSeconds(2));
-        assertEquals(Duration.ofMillis(1), delays.median(now));
+        assertEquals(Duration.ofMillis(1), delays.latency(now).median());
         assertEquals(Duration.ofSeconds(2), delays.last(now));
         probe(1, Duration.ofSeconds(2));
-        assertEquals(Duration.ofSeconds(2), delays.median(now));
+        assertEquals(Duration.ofSeconds(2), delays.latency(now).median());
     }
 
     @Test
@@ -33,7 +33,38 @@ class DelaysTest {
         for (int i = 0; i < 100; i++, now += SECOND) {
             var _ = delays.begin(now);
         }
-        assertTrue(Slowness.isFailing(delays.median(now)));
+        assertTrue(Slowness.isFailing(delays.latency(now).median()));
+    }
+
+    private int slowSeconds() {
+        return delays.latency(now).slowSeconds();
+    }
+
+    private void probeAndTick(int count, Duration delay) {
+        for (int i = 0; i < count; i++) {
+            probe(1, delay);
+            delays.tick(now);
+        }
+    }
+
+    @Test
+    void aSlowSecondCountsForAMinute() {
+        probeAndTick(1, Duration.ofMillis(500));
+        probeAndTick(59, Duration.ofMillis(499));
+        assertEquals(1, slowSeconds());
+        probeAndTick(1, Duration.ZERO);
+        assertEquals(0, slowSeconds());
+    }
+
+    @Test
+    void timeWithoutAConnectionCountsOnlyIfTheNodeFellSilentFirst() {
+        probeAndTick(1, Duration.ZERO);
+        delays.tickUnconnected();
+        assertEquals(0, slowSeconds());
+        probeAndTick(4, Duration.ofSeconds(1));
+        delays.tickUnconnected();
+        assertEquals(5, slowSeconds());
+        assertEquals(Duration.ZERO, delays.latency(now).median());
     }
 
     @Test

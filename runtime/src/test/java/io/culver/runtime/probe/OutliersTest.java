@@ -4,19 +4,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Delays are in milliseconds, and the nodes are numbered from 0. */
 class OutliersTest {
@@ -24,9 +20,9 @@ class OutliersTest {
 
     @CanIgnoreReturnValue
     private List<Integer> tick(int count, int... millis) {
-        Map<Integer, Duration> delays = new HashMap<>();
+        Map<Integer, Latency> delays = new HashMap<>();
         for (int node = 0; node < millis.length; node++) {
-            delays.put(node, Duration.ofMillis(millis[node]));
+            delays.put(node, new Latency(Duration.ofMillis(millis[node]), 0));
         }
         List<Integer> ejected = List.of();
         for (int i = 0; i < count; i++) {
@@ -92,31 +88,40 @@ class OutliersTest {
         assertEquals(List.of(), tick(60, 1, 1, 1));
     }
 
-    /**
-     * The account slows down whichever node has it, and that node's median follows four ticks
-     * later.
-     */
-    @Test
-    void aCostlyAccountDoesNotChaseNodesOutOneAfterTheOther() {
-        Set<Integer> everEjected = new HashSet<>();
-        List<Integer> owners = new ArrayList<>(Collections.nCopies(4, 0));
-        for (int i = 0; i < 3600; i++) {
-            int[] millis = {1, 1, 1, 1, 1, 1};
-            millis[owners.removeFirst()] = 1000;
-            List<Integer> ejected = tick(1, millis);
-            everEjected.addAll(ejected);
-            owners.add(
-                    IntStream.range(0, 6)
-                            .filter(it -> !ejected.contains(it))
-                            .findFirst()
-                            .orElseThrow());
-        }
-        assertEquals(Set.of(0), everEjected);
+    @ParameterizedTest
+    @ValueSource(ints = {1000, 5000})
+    void aNodeThatWaitsToReturnMakesRoomForASlowOne(int millis) {
+        var _ = Stream.generate(this::ticksToReturn).limit(3).toList();
+        tick(30, 1, 2000, 1);
+        assertEquals(List.of(1), tick(6, 1, 1, 1));
+        assertEquals(List.of(0), tick(Ejection.TICKS_TO_EJECT, millis, 1, 1));
+        assertEquals(List.of(0), tick(Ejection.FIRST_HOLD - 1, 1, 1, 1));
+        assertEquals(List.of(), tick(1, 1, 1, 1));
     }
 
     @Test
-    void aNodeThatFailsComesBeforeOneThatOnlyWaitsToReturn() {
-        tick(30, 2000, 1, 1);
-        assertEquals(List.of(1, 0), tick(Ejection.TICKS_TO_EJECT + 1, 1, 5000, 1));
+    void theNodeThatHasBeenHealthyLongestReturnsIfTooManyAreOut() {
+        tick(30, 1, 2000, 2000, 1, 1);
+        tick(1, 1, 2000, 1, 1, 1);
+        assertEquals(List.of(1, 2), tick(1, 1, 1, 1, 1, 1));
+        assertEquals(List.of(0, 1), tick(Ejection.TICKS_TO_EJECT, 2000, 1, 1, 1, 1));
+    }
+
+    /** A costly account does that if it makes the threads of whichever node has it hang. */
+    @Test
+    void aFaultThatFollowsTheWorkNeverEjectsMoreThanHalf() {
+        List<Integer> ejected = List.of();
+        int most = 0;
+        for (int i = 0; i < 3600; i++) {
+            int owner = 0;
+            while (ejected.contains(owner)) {
+                owner++;
+            }
+            int[] millis = {1, 1, 1, 1, 1, 1};
+            millis[owner] = 5000;
+            ejected = tick(1, millis);
+            most = Math.max(most, ejected.size());
+        }
+        assertEquals(3, most);
     }
 }

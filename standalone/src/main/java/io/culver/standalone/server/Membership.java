@@ -107,8 +107,8 @@ final class Membership {
                                 weights.getOrDefault(node.getKey(), Weight.NONE), node.getValue()));
             }
         }
-        store.delay().ifPresent(it -> withdrawal.tick(it, others));
-        probes.tick(withdrawal.condition());
+        store.latency().ifPresent(it -> withdrawal.tick(it, others));
+        probes.tick(store.latency());
         avoided.addAll(probes.avoided().keySet());
         peers.avoid(avoided);
         if (weight.current().isPassedOver()) {

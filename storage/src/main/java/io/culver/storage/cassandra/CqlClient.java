@@ -134,7 +134,7 @@ public final class CqlClient implements AutoCloseable {
                 StoreLayout.Kind.CASSANDRA,
                 storeId,
                 session.getMetadata().getNodes().values().stream().map(this::describe).toList(),
-                probes.map(NodeProbes::storeDelay),
+                probes.map(NodeProbes::storeLatency),
                 Optional.of(randomId),
                 risks.get());
     }

@@ -6,9 +6,11 @@ import com.datastax.oss.driver.api.core.cql.PreparedStatement;
 import com.datastax.oss.driver.api.core.metadata.Node;
 import com.datastax.oss.driver.internal.core.context.InternalDriverContext;
 import io.culver.runtime.probe.Delays;
+import io.culver.runtime.probe.Latency;
 import io.culver.runtime.probe.Outliers;
 import io.culver.runtime.probe.Slowness;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -79,23 +81,34 @@ final class NodeProbes {
     /**
      * The time until the first of a few nodes has answered: the loss of some nodes does not count.
      */
-    Duration storeDelay() {
-        return store.median(System.nanoTime());
+    Latency storeLatency() {
+        return store.latency(System.nanoTime());
     }
 
     Optional<Duration> delayOf(Node node) {
-        return Optional.ofNullable(nodes.get(node)).map(it -> it.median(System.nanoTime()));
+        return Optional.ofNullable(nodes.get(node))
+                .map(it -> it.latency(System.nanoTime()).median());
     }
 
     private synchronized void tick() {
         List<Node> live = policy.liveNodes();
-        nodes.keySet().retainAll(live);
+        Collection<Node> known = session.getMetadata().getNodes().values();
+        nodes.keySet().retainAll(known);
+        live.forEach(it -> nodes.computeIfAbsent(it, _ -> new Delays()));
         long now = System.nanoTime();
-        Map<Node, Duration> delays = new HashMap<>();
-        live.forEach(
-                it -> delays.put(it, nodes.computeIfAbsent(it, _ -> new Delays()).median(now)));
-        List<Node> ejected = outliers.tick(delays, session.getMetadata().getNodes().values());
-        policy.passOver(Set.copyOf(ejected.subList(0, Math.min(ejected.size(), live.size() / 2))));
+        store.tick(now);
+        Map<Node, Latency> latencies = new HashMap<>();
+        nodes.forEach((node, delays) -> {
+            if (live.contains(node)) {
+                delays.tick(now);
+                latencies.put(node, delays.latency(now));
+            } else {
+                delays.tickUnconnected();
+            }
+        });
+        Set<Node> ejected = new HashSet<>(outliers.tick(latencies, known));
+        ejected.retainAll(live);
+        policy.passOver(ejected);
         probe(due(live, now));
         if (!live.isEmpty()) {
             var _ = readClock(live.get(Math.floorMod(clockTurn++, live.size())), live);
@@ -138,7 +151,7 @@ final class NodeProbes {
         }
         Set<Node> suspects = new HashSet<>();
         nodes.forEach((node, delays) -> {
-            if (isNoticeable(delays.last(now)) || isNoticeable(delays.median(now))) {
+            if (isNoticeable(delays.last(now)) || isNoticeable(delays.latency(now).median())) {
                 suspects.add(node);
             }
         });

@@ -6,9 +6,9 @@ import io.culver.node.frame.api.Surroundings;
 import io.culver.proto.routing.NodeCondition;
 import io.culver.proto.routing.ProbeService;
 import io.culver.proto.routing.Ring;
-import io.culver.proto.routing.StoreCondition;
 import io.culver.proto.routing.Weight;
 import io.culver.runtime.probe.Delays;
+import io.culver.runtime.probe.Latency;
 import io.culver.runtime.probe.Slowness;
 import io.culver.storage.StoreLayout;
 import java.time.Duration;
@@ -62,7 +62,7 @@ record Symptoms(
     List<Duration> storeDelays() {
         return mailboxNodes().values().stream()
                 .flatMap(it -> it.store().stream())
-                .map(StoreCondition::delay)
+                .map(Latency::median)
                 .toList();
     }
 
@@ -167,7 +167,8 @@ record Symptoms(
     private List<Symptom> ofStore() {
         StoreLayout store = layout.get();
         List<Symptom> found = new ArrayList<>();
-        store.delay()
+        store.latency()
+                .map(Latency::median)
                 .filter(it ->
                         process.mailbox().isEmpty()
                                 && !Slowness.isSound(it)

@@ -14,7 +14,7 @@ import io.culver.proto.routing.Introduction;
 import io.culver.proto.routing.Nodes;
 import io.culver.proto.routing.ProbeService;
 import io.culver.proto.routing.Ring;
-import io.culver.proto.routing.StoreCondition;
+import io.culver.runtime.probe.Latency;
 import io.culver.storage.WriteCondition;
 import io.culver.testkit.ManualClock;
 import io.grpc.EquivalentAddressGroup;
@@ -207,7 +207,7 @@ class SymptomsTest {
     @Test
     void namesASlowStoreAndWhatAnyNodeHasFoundSick() throws IOException {
         HealthCheck check = start(Duration.ZERO, false);
-        mailbox.tick(Optional.of(new StoreCondition(Duration.ofMillis(1500), false)));
+        mailbox.tick(Optional.of(new Latency(Duration.ofMillis(1500), 0)));
         slowBuckets.add("mail");
         mailbox.report(List.of(SickNeighbour.of(Kind.FAILING_LDAP)));
         awaitLines(
