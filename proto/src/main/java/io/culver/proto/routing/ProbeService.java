@@ -1,6 +1,7 @@
 package io.culver.proto.routing;
 
 import io.culver.model.SickNeighbour;
+import io.culver.model.time.Clocks;
 import io.culver.proto.log.LogText;
 import io.culver.proto.mailbox.v1.ProbeRequest;
 import io.culver.proto.mailbox.v1.ProbeResponse;
@@ -8,9 +9,12 @@ import io.culver.proto.mailbox.v1.ProbesGrpc;
 import io.culver.runtime.probe.Delays;
 import io.culver.runtime.probe.Latency;
 import io.culver.runtime.probe.Slowness;
+import io.grpc.ServerServiceDefinition;
 import io.grpc.stub.ServerCallStreamObserver;
+import io.grpc.stub.ServerCalls;
 import io.grpc.stub.StreamObserver;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
@@ -18,16 +22,21 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BinaryOperator;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The gRPC service {@code culver.mailbox.v1.Probes}. Its methods run on the threads of the network
- * and never block, so a node that is busy with a costly account does not seem sick. Thread-safe.
+ * and never block, so a node that is busy with a costly account does not seem slow. Each probe also
+ * starts an empty task on the threads of users' calls, and the node falls silent while that task
+ * hangs. Thread-safe.
  */
-public final class ProbeService extends ProbesGrpc.ProbesImplBase {
+public final class ProbeService {
     /** More than any service has. */
     private static final int NODES = 1_000;
 
@@ -36,7 +45,13 @@ public final class ProbeService extends ProbesGrpc.ProbesImplBase {
     /** A caller that has been silent for this long is ignored. */
     private static final long FRESH_NANOS = Slowness.TICK.toNanos() * Delays.WINDOW;
 
+    /** Under load, a task can wait a while for a thread. After this long, the threads hang. */
+    static final Duration HANGING = Duration.ofSeconds(2);
+
     private final InstantSource clock;
+
+    /** When the empty task was submitted; null once it has run. */
+    private final AtomicReference<@Nullable Instant> waitingSince = new AtomicReference<>();
 
     private final Set<Prober> streams = ConcurrentHashMap.newKeySet();
     private volatile Map<String, String> avoided = Map.of();
@@ -111,9 +126,17 @@ public final class ProbeService extends ProbesGrpc.ProbesImplBase {
         return avoided;
     }
 
-    @Override
-    public StreamObserver<ProbeRequest> probe(StreamObserver<ProbeResponse> responses) {
-        var stream = new Prober((ServerCallStreamObserver<ProbeResponse>) responses);
+    /** The service of a node that runs its users' calls on these threads. */
+    public ServerServiceDefinition definition(Executor threads) {
+        return ServerServiceDefinition.builder(ProbesGrpc.getServiceDescriptor())
+                .addMethod(
+                        ProbesGrpc.getProbeMethod(),
+                        ServerCalls.asyncBidiStreamingCall(responses -> open(responses, threads)))
+                .build();
+    }
+
+    private Prober open(StreamObserver<ProbeResponse> responses, Executor threads) {
+        var stream = new Prober((ServerCallStreamObserver<ProbeResponse>) responses, threads);
         stream.responses.setOnCancelHandler(() -> streams.remove(stream));
         streams.add(stream);
         if (isClosed) {
@@ -126,6 +149,16 @@ public final class ProbeService extends ProbesGrpc.ProbesImplBase {
     public void close() {
         isClosed = true;
         streams.forEach(Prober::onCompleted);
+    }
+
+    /** Submits the empty task, unless the last one still waits. */
+    private boolean doThreadsRun(Executor threads) {
+        Instant now = Clocks.monotonic(clock).instant();
+        if (waitingSince.compareAndSet(null, now)) {
+            threads.execute(() -> waitingSince.set(null));
+        }
+        Instant since = waitingSince.get();
+        return since == null || now.isBefore(since.plus(HANGING));
     }
 
     private ProbeResponse answer(ProbeRequest request) {
@@ -172,11 +205,13 @@ public final class ProbeService extends ProbesGrpc.ProbesImplBase {
     /** The probes of one caller. */
     private final class Prober implements StreamObserver<ProbeRequest> {
         private final ServerCallStreamObserver<ProbeResponse> responses;
+        private final Executor threads;
         private Optional<Report> report = Optional.empty();
         private long received;
 
-        Prober(ServerCallStreamObserver<ProbeResponse> responses) {
+        Prober(ServerCallStreamObserver<ProbeResponse> responses, Executor threads) {
             this.responses = responses;
+            this.threads = threads;
         }
 
         synchronized Optional<Report> report(long now) {
@@ -187,7 +222,7 @@ public final class ProbeService extends ProbesGrpc.ProbesImplBase {
         public synchronized void onNext(ProbeRequest request) {
             report = Optional.of(decode(request));
             received = System.nanoTime();
-            if (streams.contains(this) && responses.isReady()) {
+            if (streams.contains(this) && responses.isReady() && doThreadsRun(threads)) {
                 responses.onNext(answer(request));
             }
         }

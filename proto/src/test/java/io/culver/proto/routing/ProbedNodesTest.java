@@ -19,12 +19,6 @@ import io.culver.proto.search.v1.AdvanceResponse;
 import io.culver.proto.search.v1.SearchGrpc;
 import io.culver.proto.server.Unary;
 import io.culver.runtime.probe.Latency;
-import io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
-import io.grpc.Metadata;
-import io.grpc.ServerCall;
-import io.grpc.ServerCallHandler;
-import io.grpc.ServerInterceptor;
-import io.grpc.ServerInterceptors;
 import io.grpc.inprocess.InProcessChannelBuilder;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
@@ -40,6 +34,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
@@ -86,31 +81,13 @@ class ProbedNodesTest {
                         }
                     }
                 };
-        nodes.start(name, search, () -> ServerInterceptors.intercept(answers, new Hanging(name)));
-    }
-
-    /** Drops the responses of a node while it hangs. */
-    private final class Hanging implements ServerInterceptor {
-        private final String name;
-
-        Hanging(String name) {
-            this.name = name;
-        }
-
-        @Override
-        public <Q, R> ServerCall.Listener<Q> interceptCall(
-                ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
-            var dropping =
-                    new SimpleForwardingServerCall<Q, R>(call) {
-                        @Override
-                        public void sendMessage(R message) {
-                            if (!hanging.contains(name)) {
-                                super.sendMessage(message);
-                            }
-                        }
-                    };
-            return next.startCall(dropping, headers);
-        }
+        Executor threads =
+                task -> {
+                    if (!hanging.contains(name)) {
+                        task.run();
+                    }
+                };
+        nodes.start(name, search, () -> answers.definition(threads));
     }
 
     private static Ring probedRing(InProcessChannelBuilder builder) {
@@ -220,7 +197,7 @@ class ProbedNodesTest {
     }
 
     @Test
-    void aNodeThatHangsIsPassedOverButStillCountsAsReady() throws InterruptedException {
+    void aNodeWhoseThreadsHangIsPassedOverButStillCountsAsReady() throws InterruptedException {
         hanging.add(own);
         await(() -> caller.ring().routes().passedOver().equals(Set.of(own)));
         call();

@@ -106,8 +106,8 @@ final class GrpcServers {
 
     /** These services and that of probes, which is neither traced nor counted as a call. */
     static List<ServerServiceDefinition> withProbes(
-            List<ServerServiceDefinition> services, ProbeService probes) {
-        return Stream.concat(services.stream(), Stream.of(probes.bindService())).toList();
+            List<ServerServiceDefinition> services, ProbeService probes, Executor threads) {
+        return Stream.concat(services.stream(), Stream.of(probes.definition(threads))).toList();
     }
 
     /**

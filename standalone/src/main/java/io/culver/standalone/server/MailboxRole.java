@@ -119,15 +119,11 @@ final class MailboxRole {
 
         process.warmUp();
         closers.add(StoreGuard.start(store));
-        Server server =
-                GrpcServers.network(
-                        address,
-                        credentials,
-                        trust.guarding(
-                                GrpcServers.withProbes(
-                                        membership.beside(tracing.serving(node.services())),
-                                        probes)),
-                        node.core().threads());
+        Executor threads = node.core().threads();
+        var served =
+                GrpcServers.withProbes(
+                        membership.beside(tracing.serving(node.services())), probes, threads);
+        Server server = GrpcServers.network(address, credentials, trust.guarding(served), threads);
         closers.add(GrpcServers.closing(server, node::leave, membership::end, probes::close));
         closers.add(membership.join());
         membership.watch(node.core().mail().store().layout(), probes);

@@ -24,6 +24,7 @@ import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.Executor;
 
 /** Starts the search service. */
 final class SearchRole {
@@ -53,12 +54,9 @@ final class SearchRole {
         var sandbox = new SandboxReport(search);
         sandbox.prepare();
         probes.report(sandbox::faults);
-        Server server =
-                GrpcServers.network(
-                        address,
-                        credentials,
-                        trust.guarding(GrpcServers.withProbes(served(service), probes)),
-                        process.threads());
+        Executor threads = process.threads();
+        var served = GrpcServers.withProbes(served(service), probes, threads);
+        Server server = GrpcServers.network(address, credentials, trust.guarding(served), threads);
         closers.add(GrpcServers.closing(server, probes::close));
         process.listens("search", address);
     }

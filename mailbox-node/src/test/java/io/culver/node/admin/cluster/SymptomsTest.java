@@ -130,7 +130,11 @@ class SymptomsTest {
     }
 
     private void serve(String name, ProbeService probes) throws IOException {
-        Server server = InProcessServerBuilder.forName(name).addService(probes).build().start();
+        Server server =
+                InProcessServerBuilder.forName(name)
+                        .addService(probes.definition(Runnable::run))
+                        .build()
+                        .start();
         stops.add(server::shutdownNow);
     }
 
