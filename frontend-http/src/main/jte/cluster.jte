@@ -26,7 +26,8 @@
                 @for(var it : cluster.mailboxNodes())
                     !{var isReady = it.state() == ClusterState.Readiness.READY;}
                     !{var isDown = it.state() == ClusterState.Readiness.DOWN;}
-                    @template.part.node(v, cluster.oneProcess() ? own : it.name(), Words.key("cluster.node", it.state()),
+                    @template.part.node(v, cluster.oneProcess() ? own : it.name(),
+                        it.ejected() ? "cluster.ejected" : Words.key("cluster.node", it.state()),
                         isReady ? "" : isDown ? "away" : "warning", isReady || isDown ? null : t.say("cluster.weight", it.weight()))
                 @endfor
             `)

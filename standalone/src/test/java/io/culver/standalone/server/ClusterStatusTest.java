@@ -51,6 +51,7 @@ class ClusterStatusTest {
                 new ClusterState.MailboxNode(
                         "127.0.0.1:" + second,
                         ClusterState.Readiness.DOWN,
+                        false,
                         0,
                         false,
                         Optional.empty());
@@ -154,6 +155,7 @@ class ClusterStatusTest {
         return new ClusterState.MailboxNode(
                 "127.0.0.1:" + port,
                 ClusterState.Readiness.READY,
+                false,
                 100,
                 isAsked,
                 Optional.of(Version.OWN));

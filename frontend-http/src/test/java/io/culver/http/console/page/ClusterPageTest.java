@@ -138,11 +138,24 @@ class ClusterPageTest {
                                 false,
                                 List.of(
                                         new ClusterState.MailboxNode(
-                                                "m1", Readiness.READY, 100, true, Optional.empty()),
+                                                "m1",
+                                                Readiness.READY,
+                                                false,
+                                                100,
+                                                true,
+                                                Optional.empty()),
                                         new ClusterState.MailboxNode(
                                                 "m2",
                                                 Readiness.JOINING,
+                                                false,
                                                 40,
+                                                false,
+                                                Optional.empty()),
+                                        new ClusterState.MailboxNode(
+                                                "m3",
+                                                Readiness.JOINING,
+                                                true,
+                                                0,
                                                 false,
                                                 Optional.empty())),
                                 List.of(new ClusterState.SearchNode("s1", true, Optional.empty())),
@@ -177,6 +190,7 @@ class ClusterPageTest {
                         "f1 ready 1,200 sessions",
                         "m1 ready",
                         "m2 joining weight 40 of 100",
+                        "m3 ejected weight 0 of 100",
                         "s1 ready",
                         "The standby north has every change from before",
                         "Lag in seconds: 7",

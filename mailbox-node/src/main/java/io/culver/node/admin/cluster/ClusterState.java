@@ -45,6 +45,8 @@ public record ClusterState(
     /**
      * A mailbox node.
      *
+     * @param ejected whether it gets no work because it is slow or has lost the store. Its state is
+     *     then {@code joining}.
      * @param weight from 0 to 100: its share of the accounts, compared with a node that is ready
      * @param answering whether it has made this report
      * @param version absent if it does not respond
@@ -52,6 +54,7 @@ public record ClusterState(
     public record MailboxNode(
             String name,
             Readiness state,
+            boolean ejected,
             int weight,
             boolean answering,
             Optional<Version> version) {}

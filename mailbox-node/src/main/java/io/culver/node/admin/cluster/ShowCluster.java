@@ -45,16 +45,7 @@ public record ShowCluster() implements Operation<ClusterTopic, ClusterState> {
         List<ClusterState.SearchNode> searchNodes = searchNodes(process);
         return new ClusterState(
                 isOne,
-                process.mailbox()
-                        .map(it -> mailboxNodes(it.ring(), on))
-                        .orElse(
-                                List.of(
-                                        new ClusterState.MailboxNode(
-                                                THIS_PROCESS,
-                                                ClusterState.Readiness.READY,
-                                                Weight.FULL.percent(),
-                                                true,
-                                                Optional.of(Version.OWN)))),
+                mailboxNodes(process, on),
                 searchNodes,
                 on.topic().watches().sessions().frontEnds().stream()
                         .map(it ->
@@ -75,7 +66,19 @@ public record ShowCluster() implements Operation<ClusterTopic, ClusterState> {
                 on.topic().purging().behind());
     }
 
-    private static List<ClusterState.MailboxNode> mailboxNodes(Ring ring, Call<ClusterTopic> on) {
+    private static List<ClusterState.MailboxNode> mailboxNodes(
+            Surroundings process, Call<ClusterTopic> on) {
+        if (process.mailbox().isEmpty()) {
+            return List.of(
+                    new ClusterState.MailboxNode(
+                            THIS_PROCESS,
+                            ClusterState.Readiness.READY,
+                            false,
+                            Weight.FULL.percent(),
+                            true,
+                            Optional.of(Version.OWN)));
+        }
+        Ring ring = process.mailbox().get().ring();
         Map<String, Weight> weights = ring.routes().weights();
         Optional<String> own = on.topic().peers().ownName();
         Map<String, Version> versions = new HashMap<>();
@@ -91,6 +94,7 @@ public record ShowCluster() implements Operation<ClusterTopic, ClusterState> {
                     return new ClusterState.MailboxNode(
                             name,
                             weight.map(ShowCluster::state).orElse(ClusterState.Readiness.DOWN),
+                            weight.filter(Weight::isPassedOver).isPresent(),
                             weight.map(Weight::percent).orElse(0),
                             own.equals(Optional.of(name)),
                             Optional.ofNullable(versions.get(name)));
@@ -102,7 +106,7 @@ public record ShowCluster() implements Operation<ClusterTopic, ClusterState> {
         if (weight.isLeaving()) {
             return ClusterState.Readiness.LEAVING;
         }
-        // Programs know only these states. The symptoms say why a node is passed over.
+        // The last release cannot read a further state, so an ejection is a field of its own.
         return !weight.isFull() ? ClusterState.Readiness.JOINING : ClusterState.Readiness.READY;
     }
 
@@ -148,11 +152,10 @@ public record ShowCluster() implements Operation<ClusterTopic, ClusterState> {
 
     @Override
     public void print(ClusterState state, Output out) {
-        state.mailboxNodes()
-                .forEach(it ->
-                        out.line(
-                                "mailbox node %s: %s, weight %d",
-                                it.name(), TextForms.format(it.state()), it.weight()));
+        for (ClusterState.MailboxNode it : state.mailboxNodes()) {
+            String word = it.ejected() ? "ejected" : TextForms.format(it.state());
+            out.line("mailbox node %s: %s, weight %d", it.name(), word, it.weight());
+        }
         state.searchNodes()
                 .forEach(it ->
                         out.line("search node %s: %s", it.name(), it.ready() ? "ready" : "down"));
