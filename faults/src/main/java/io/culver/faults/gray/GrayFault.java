@@ -20,6 +20,7 @@ enum GrayFault {
     MAILBOX_HANGING(".* to mailbox-2", Sickness.HANGING, "mailbox node mailbox-2"),
     MAILBOX_TRICKLING(".* to mailbox-3", Sickness.TRICKLING, "mailbox node mailbox-3"),
     MAILBOX_LOSSY(".* to mailbox-1", Sickness.LOSSY, "mailbox node mailbox-1"),
+    MAILBOX_PAUSING(".* to mailbox-2", Sickness.PAUSING, "mailbox node mailbox-2"),
     STORE_SILENT("mailbox-3 to store", Sickness.SILENT, "mailbox node mailbox-3"),
     STORE_LOSSY("mailbox-2 to store", Sickness.LOSSY, "mailbox node mailbox-2"),
     SEARCH_LATE(".* to search-2", Sickness.LATE, "search node search-2"),

@@ -26,6 +26,8 @@ final class GrayLink implements AutoCloseable {
     private static final int FRAME_HEADER = 9;
     private static final int TRICKLE_OCTETS = 200;
     private static final Duration TRICKLE_PAUSE = Duration.ofMillis(100);
+    private static final Duration PAUSE = Duration.ofSeconds(5);
+    private static final Duration BETWEEN_PAUSES = Duration.ofSeconds(15);
     private static final double LOST = 0.4;
     private static final Duration RETRANSMISSION = Duration.ofMillis(200);
 
@@ -147,9 +149,16 @@ final class GrayLink implements AutoCloseable {
         return switch (sickness) {
             case SLOW -> Duration.ofMillis(500);
             case LATE -> Duration.ofSeconds(1);
+            case PAUSING -> restOfPause();
             case LOSSY -> retransmissions();
             case NONE, TRICKLING, HANGING, SILENT, CUT -> Duration.ZERO;
         };
+    }
+
+    /** All links pause at the same time. */
+    private static Duration restOfPause() {
+        long elapsed = Math.floorMod(System.nanoTime(), BETWEEN_PAUSES.toNanos());
+        return Duration.ofNanos(Math.max(0, PAUSE.toNanos() - elapsed));
     }
 
     private Duration retransmissions() {

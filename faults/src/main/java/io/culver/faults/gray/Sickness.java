@@ -7,6 +7,8 @@ enum Sickness {
     SLOW,
     /** A round trip takes two seconds. */
     LATE,
+    /** Holds everything back for five of each fifteen seconds, as if a process were stopped. */
+    PAUSING,
     /** Carries 2 KB a second. */
     TRICKLING,
     /**
