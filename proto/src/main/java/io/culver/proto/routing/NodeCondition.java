@@ -23,7 +23,7 @@ import java.util.Optional;
 public record NodeCondition(
         Latency latency,
         Optional<Latency> store,
-        Map<String, String> avoided,
+        Map<String, CallerName> avoided,
         List<SickNeighbour> sickNeighbours,
         Optional<Duration> clockOffset,
         Optional<Boolean> isFinalized,

@@ -16,6 +16,7 @@ import io.grpc.stub.StreamObserver;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -54,7 +55,7 @@ public final class ProbeService {
     private final AtomicReference<@Nullable Instant> waitingSince = new AtomicReference<>();
 
     private final Set<Prober> streams = ConcurrentHashMap.newKeySet();
-    private volatile Map<String, String> avoided = Map.of();
+    private volatile Map<String, CallerName> avoided = Map.of();
     private volatile Optional<Latency> store = Optional.empty();
     private volatile Supplier<List<SickNeighbour>> sickNeighbours = List::of;
     private volatile BooleanSupplier isFinalized = () -> false;
@@ -64,13 +65,12 @@ public final class ProbeService {
     /**
      * What a caller has reported.
      *
-     * @param name its role, and the name of its machine or pod
      * @param clockOffset how far its clock is ahead of this node's
      * @param leastDelay of its probes of its fastest node
      * @param avoided the nodes that it cannot reach, or passes over
      */
     public record Report(
-            String name,
+            CallerName name,
             Optional<Duration> clockOffset,
             Duration leastDelay,
             List<String> avoided,
@@ -89,10 +89,10 @@ public final class ProbeService {
     /** Prepares the next responses, and {@link #avoided}. A mailbox node calls this once a tick. */
     public void tick(Optional<Latency> own) {
         store = own;
-        Map<String, String> all = new HashMap<>();
+        Map<String, CallerName> all = new HashMap<>();
+        var first = BinaryOperator.minBy(Comparator.comparing(CallerName::toString));
         for (Report caller : callers()) {
-            caller.avoided.forEach(
-                    node -> all.merge(node, caller.name, BinaryOperator.minBy(String::compareTo)));
+            caller.avoided.forEach(node -> all.merge(node, caller.name, first));
         }
         avoided = Map.copyOf(all);
     }
@@ -122,7 +122,7 @@ public final class ProbeService {
     }
 
     /** The nodes that callers of this node avoid, each with one of these callers. */
-    public Map<String, String> avoided() {
+    public Map<String, CallerName> avoided() {
         return avoided;
     }
 
@@ -174,14 +174,14 @@ public final class ProbeService {
                 response.getStoreBuilder()
                         .setDelayMillis(Math.toIntExact(it.median().toMillis()))
                         .setHealthySeconds(~it.slowTicks()));
-        avoided.forEach(
-                (node, caller) -> response.addAvoidedBuilder().setNode(node).setCaller(caller));
+        avoided.forEach((node, caller) ->
+                response.addAvoidedBuilder().setNode(node).setCaller(caller.toString()));
         return response.build();
     }
 
     private Report decode(ProbeRequest request) {
         return new Report(
-                LogText.of(request.getCaller(), NAME_LENGTH),
+                CallerName.parse(LogText.of(request.getCaller(), NAME_LENGTH)),
                 Optional.of(request.getTimeMillis())
                         .filter(it -> it > 0)
                         .map(it -> Duration.ofMillis(it - clock.millis())),

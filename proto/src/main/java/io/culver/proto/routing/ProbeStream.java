@@ -67,8 +67,9 @@ final class ProbeStream {
         Optional<Received> fresh = last.filter(it -> now - it.time < FRESH_NANOS);
         ProbeResponse response =
                 fresh.map(Received::response).orElseGet(ProbeResponse::getDefaultInstance);
-        Map<String, String> avoided = new HashMap<>();
-        response.getAvoidedList().forEach(it -> avoided.put(it.getNode(), it.getCaller()));
+        Map<String, CallerName> avoided = new HashMap<>();
+        response.getAvoidedList()
+                .forEach(it -> avoided.put(it.getNode(), CallerName.parse(it.getCaller())));
         Latency latency = delays.latency(now);
         return new NodeCondition(
                 latency,

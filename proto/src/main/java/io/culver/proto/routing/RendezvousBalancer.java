@@ -161,7 +161,10 @@ final class RendezvousBalancer extends LoadBalancer {
         long leastDelay =
                 conditions.stream().mapToLong(it -> it.delay().toMillis()).min().orElse(0);
         return ProbeRequest.newBuilder()
-                .setCaller(ring.introduction().map(it -> it.role() + " " + it.name()).orElse(""))
+                .setCaller(
+                        ring.introduction()
+                                .map(it -> new CallerName(it.role(), it.name()).toString())
+                                .orElse(""))
                 .setTimeMillis(ring.clock().orElseThrow().millis())
                 .addAllAvoidedNodes(names(it -> it.state != READY))
                 .addAllAvoidedNodes(ring.routes().passedOver())

@@ -5,7 +5,6 @@ import io.culver.node.admin.cluster.Symptom.Kind;
 import io.culver.storage.WriteCondition;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -41,8 +40,7 @@ record DiskSymptoms(Supplier<WriteCondition> store, MeterRegistry meters) {
                 .flatMap(it -> Optional.ofNullable(it.getId().getTag(FailedWrites.PART)).stream())
                 .filter(it -> writes.acceptsMail() || !it.equals(STORE))
                 .sorted()
-                .forEach(it ->
-                        found.add(Symptom.of(Kind.FAILED_WRITE, it, "", Duration.ZERO, false)));
+                .forEach(it -> found.add(Symptom.of(Kind.FAILED_WRITE, it, "")));
         return found;
     }
 }

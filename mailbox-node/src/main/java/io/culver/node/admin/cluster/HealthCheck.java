@@ -101,7 +101,7 @@ public final class HealthCheck {
                         ? isStoreSickOnlyForSome()
                         : nodes.stream()
                                 .flatMap(it -> it.avoided().values().stream())
-                                .anyMatch(caller -> caller.startsWith(fault.part() + " "));
+                                .anyMatch(caller -> caller.role().equals(fault.part()));
         return fault.isOutage() && !isOnlyHere;
     }
 

@@ -41,6 +41,10 @@ public record Symptom(
         return new Symptom(kind, part, name, time.toMillis(), Optional.empty(), passedOver);
     }
 
+    static Symptom of(Kind kind, String part, String name) {
+        return of(kind, part, name, Duration.ZERO, false);
+    }
+
     boolean refusesMail() {
         return kind == Kind.READ_ONLY || kind == Kind.FULL;
     }

@@ -3,10 +3,10 @@ package io.culver.node.admin.cluster;
 import io.culver.model.SickNeighbour;
 import io.culver.node.admin.cluster.Symptom.Kind;
 import io.culver.node.frame.api.Surroundings;
+import io.culver.proto.routing.CallerName;
 import io.culver.proto.routing.NodeCondition;
 import io.culver.proto.routing.ProbeService;
 import io.culver.proto.routing.Ring;
-import io.culver.proto.routing.Weight;
 import io.culver.runtime.probe.Delays;
 import io.culver.runtime.probe.Latency;
 import io.culver.runtime.probe.Slowness;
@@ -24,6 +24,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Finds the {@link Symptom}s in what this node knows from probes. Calls no other node.
@@ -48,13 +49,13 @@ record Symptoms(
 
     List<Symptom> find() {
         List<Symptom> found = new ArrayList<>();
-        process.mailbox().ifPresent(it -> found.addAll(ofNodes(MAILBOX, it.ring())));
-        found.addAll(ofNodes(SEARCH, process.search().ring()));
-        found.addAll(ofStore());
-        found.addAll(ofNeighbours());
-        found.addAll(ofSandboxes());
-        found.addAll(ofSlowFrontEnds());
-        found.addAll(ofClocks());
+        process.mailbox().ifPresent(it -> found.addAll(slowNodes(MAILBOX, it.ring())));
+        found.addAll(slowNodes(SEARCH, process.search().ring()));
+        found.addAll(slowStore());
+        found.addAll(reportedNeighbours());
+        found.addAll(unconfinedSearchNodes());
+        found.addAll(slowFrontEnds());
+        found.addAll(wrongClocks());
         return found;
     }
 
@@ -67,45 +68,51 @@ record Symptoms(
     }
 
     Map<String, NodeCondition> mailboxNodes() {
-        return process.mailbox().map(it -> it.ring().conditions()).orElse(Map.of());
+        return new TreeMap<>(process.mailbox().map(it -> it.ring().conditions()).orElse(Map.of()));
     }
 
-    private List<Symptom> ofNodes(String part, Ring ring) {
-        Map<String, NodeCondition> nodes = new TreeMap<>(ring.conditions());
-        Map<String, Weight> weights = ring.routes().weights();
+    private Map<String, NodeCondition> searchNodes() {
+        return new TreeMap<>(process.search().ring().conditions());
+    }
+
+    private List<Symptom> slowNodes(String part, Ring ring) {
+        Map<String, NodeCondition> nodes = ring.conditions();
         List<Symptom> found = new ArrayList<>();
-        for (Map.Entry<String, NodeCondition> node : nodes.entrySet()) {
-            Weight weight = weights.get(node.getKey());
-            if (weight != null && !weight.isLeaving()) {
-                ofNode(part, node.getKey(), nodes, weight.isPassedOver()).ifPresent(found::add);
-            }
-        }
+        new TreeMap<>(ring.routes().weights())
+                .forEach((name, weight) -> {
+                    if (nodes.containsKey(name) && !weight.isLeaving()) {
+                        diagnose(part, name, nodes, weight.isPassedOver()).ifPresent(found::add);
+                    }
+                });
         return found;
     }
 
-    private Optional<Symptom> ofNode(
-            String part, String name, Map<String, NodeCondition> all, boolean isPassedOver) {
+    /** A node has at most one symptom: the first of these that applies. */
+    private Optional<Symptom> diagnose(
+            String part, String name, Map<String, NodeCondition> all, boolean isEjected) {
         NodeCondition node = Objects.requireNonNull(all.get(name));
         if (isSlow(node.delay(), all.values().stream().map(NodeCondition::delay).toList())) {
-            return Optional.of(Symptom.of(Kind.SLOW, part, name, node.delay(), isPassedOver));
+            return Optional.of(Symptom.of(Kind.SLOW, part, name, node.delay(), isEjected));
+        }
+        if (node.hasFailingStore() && storeDelays().stream().allMatch(Slowness::isFailing)) {
+            return Optional.empty(); // The verdict reports that in one line for all nodes.
         }
         if (node.hasFailingStore()) {
-            // If it fails for all, the verdict says so in one line.
-            return Optional.of(Symptom.of(Kind.NO_STORE, part, name, Duration.ZERO, isPassedOver))
-                    .filter(_ -> !storeDelays().stream().allMatch(Slowness::isFailing));
+            return Optional.of(Symptom.of(Kind.NO_STORE, part, name, Duration.ZERO, isEjected));
         }
         if (node.store().isPresent() && isSlow(node.storeDelay(), storeDelays())) {
             return Optional.of(
-                    Symptom.of(Kind.SLOW_STORE, part, name, node.storeDelay(), isPassedOver));
+                    Symptom.of(Kind.SLOW_STORE, part, name, node.storeDelay(), isEjected));
         }
-        if (isPassedOver) {
+        if (isEjected) {
             return Optional.of(Symptom.of(Kind.RECOVERING, part, name, Duration.ZERO, true));
         }
-        return all.values().stream()
-                .flatMap(it -> Optional.ofNullable(it.avoided().get(name)).stream())
-                .findFirst()
-                .map(caller ->
-                        new Symptom(Kind.AVOIDED, part, name, 0, Optional.of(caller), false));
+        Optional<String> avoidedBy =
+                all.values().stream()
+                        .flatMap(it -> Stream.ofNullable(it.avoided().get(name)))
+                        .findFirst()
+                        .map(CallerName::toString);
+        return avoidedBy.map(_ -> new Symptom(Kind.AVOIDED, part, name, 0, avoidedBy, false));
     }
 
     private static boolean isSlow(Duration delay, List<Duration> all) {
@@ -118,41 +125,42 @@ record Symptoms(
         if (hasLdapFailed.getAsBoolean()) {
             own.add(SickNeighbour.of(SickNeighbour.Kind.FAILING_LDAP));
         }
-        slowBuckets
-                .get()
-                .forEach(it -> own.add(new SickNeighbour(SickNeighbour.Kind.SLOW_BUCKET, it)));
-        missingKeys
-                .get()
-                .forEach(it -> own.add(new SickNeighbour(SickNeighbour.Kind.MISSING_KEY, it)));
+        for (String bucket : slowBuckets.get()) {
+            own.add(new SickNeighbour(SickNeighbour.Kind.SLOW_BUCKET, bucket));
+        }
+        for (String key : missingKeys.get()) {
+            own.add(new SickNeighbour(SickNeighbour.Kind.MISSING_KEY, key));
+        }
         own.addAll(process.sensors().sickNeighbours());
         return List.copyOf(own);
     }
 
-    private List<Symptom> ofNeighbours() {
+    /** What any mailbox node has found sick, each once. */
+    private List<Symptom> reportedNeighbours() {
         Set<SickNeighbour> all = new TreeSet<>(sickNeighbours());
         mailboxNodes().values().forEach(it -> all.addAll(it.sickNeighbours()));
-        return all.stream().map(Symptoms::ofNeighbour).toList();
+        return all.stream().map(Symptoms::describe).toList();
     }
 
-    private static Symptom ofNeighbour(SickNeighbour sick) {
+    private static Symptom describe(SickNeighbour sick) {
         String name = sick.name();
         return switch (sick.kind()) {
             case SLOW_BUCKET -> Symptom.of(Kind.SLOW, "bucket", name, Duration.ZERO, true);
-            case MISSING_KEY -> Symptom.of(Kind.MISSING, "key", name, Duration.ZERO, false);
-            case PLAIN_STORE -> Symptom.of(Kind.PLAIN, "store", "", Duration.ZERO, false);
-            case FAILING_LDAP -> Symptom.of(Kind.FAILING, "ldap", name, Duration.ZERO, false);
-            case SLOW_LDAP -> Symptom.of(Kind.SLOW, "ldap", name, Duration.ZERO, false);
-            case SLOW_RELAY -> Symptom.of(Kind.SLOW, "relay", name, Duration.ZERO, false);
-            case SLOW_WEBHOOK -> Symptom.of(Kind.SLOW, "webhook", name, Duration.ZERO, false);
+            case MISSING_KEY -> Symptom.of(Kind.MISSING, "key", name);
+            case PLAIN_STORE -> Symptom.of(Kind.PLAIN, "store", "");
+            case FAILING_LDAP -> Symptom.of(Kind.FAILING, "ldap", name);
+            case SLOW_LDAP -> Symptom.of(Kind.SLOW, "ldap", name);
+            case SLOW_RELAY -> Symptom.of(Kind.SLOW, "relay", name);
+            case SLOW_WEBHOOK -> Symptom.of(Kind.SLOW, "webhook", name);
             case NO_SANDBOX -> unconfined("", sick);
-            case UNPROTECTED -> Symptom.of(Kind.UNPROTECTED, "peer", name, Duration.ZERO, false);
-            case REFUSED -> Symptom.of(Kind.REFUSED, "peer", name, Duration.ZERO, false);
+            case UNPROTECTED -> Symptom.of(Kind.UNPROTECTED, "peer", name);
+            case REFUSED -> Symptom.of(Kind.REFUSED, "peer", name);
         };
     }
 
-    private List<Symptom> ofSandboxes() {
+    private List<Symptom> unconfinedSearchNodes() {
         List<Symptom> found = new ArrayList<>();
-        for (var node : new TreeMap<>(process.search().ring().conditions()).entrySet()) {
+        for (var node : searchNodes().entrySet()) {
             node.getValue().sickNeighbours().stream()
                     .filter(it -> it.kind() == SickNeighbour.Kind.NO_SANDBOX)
                     .forEach(it -> found.add(unconfined(node.getKey(), it)));
@@ -164,16 +172,16 @@ record Symptoms(
         return new Symptom(Kind.UNCONFINED, SEARCH, node, 0, Optional.of(kernel.name()), false);
     }
 
-    private List<Symptom> ofStore() {
+    private List<Symptom> slowStore() {
         StoreLayout store = layout.get();
         List<Symptom> found = new ArrayList<>();
-        store.latency()
-                .map(Latency::median)
-                .filter(it ->
-                        process.mailbox().isEmpty()
-                                && !Slowness.isSound(it)
-                                && it.compareTo(Delays.FAILED) < 0)
-                .ifPresent(it -> found.add(Symptom.of(Kind.SLOW, "store", "", it, false)));
+        // In a cluster, each mailbox node has a symptom for its own way to the store.
+        Duration own = store.latency().orElse(Latency.NONE).median();
+        if (process.mailbox().isEmpty()
+                && !Slowness.isSound(own)
+                && own.compareTo(Delays.FAILED) < 0) {
+            found.add(Symptom.of(Kind.SLOW, "store", "", own, false));
+        }
         for (StoreLayout.Node node : store.nodes()) {
             if (node.isPassedOver()) {
                 Duration delay = node.delay().orElse(Duration.ZERO);
@@ -187,43 +195,45 @@ record Symptoms(
     /** Nodes are callers too, but are known better by the names in the rings. */
     private List<ProbeService.Report> frontEnds() {
         return process.sensors().callers().stream()
-                .filter(it ->
-                        !it.name().startsWith(MAILBOX + " ") && !it.name().startsWith(SEARCH + " "))
-                .sorted(Comparator.comparing(ProbeService.Report::name))
+                .filter(it -> !Set.of(MAILBOX, SEARCH).contains(it.name().role()))
+                .sorted(Comparator.comparing(it -> it.name().toString()))
                 .toList();
     }
 
     /** If even its fastest node seems slow to a front end, the cause is on its side. */
-    private List<Symptom> ofSlowFrontEnds() {
+    private List<Symptom> slowFrontEnds() {
         return frontEnds().stream()
                 .filter(it -> !Slowness.isSound(it.leastDelay()))
-                .map(it -> Symptom.of(Kind.SLOW, FRONT_END, it.name(), it.leastDelay(), false))
+                .map(it ->
+                        Symptom.of(
+                                Kind.SLOW, FRONT_END, it.name().toString(), it.leastDelay(), false))
                 .toList();
     }
 
-    private List<Symptom> ofClocks() {
-        List<ClockOf> clocks = new ArrayList<>();
-        new TreeMap<>(mailboxNodes())
-                .forEach((name, it) -> add(MAILBOX, name, it.clockOffset(), clocks));
-        new TreeMap<>(process.search().ring().conditions())
-                .forEach((name, it) -> add(SEARCH, name, it.clockOffset(), clocks));
-        frontEnds().forEach(it -> add(FRONT_END, it.name(), it.clockOffset(), clocks));
-        Duration middle = middle(clocks.stream().map(ClockOf::offset).sorted().toList());
-        return clocks.stream()
-                .filter(it -> it.offset.minus(middle).abs().compareTo(CLOCK_ERROR) > 0)
-                .map(it -> Symptom.of(Kind.CLOCK, it.part, it.name, it.offset.minus(middle), false))
-                .toList();
+    /** The clock of a process, and how far it is ahead of this node's, if that is known. */
+    private record ProcessClock(String part, String name, Optional<Duration> offset) {}
+
+    private List<Symptom> wrongClocks() {
+        List<ProcessClock> all = new ArrayList<>();
+        mailboxNodes()
+                .forEach((name, it) -> all.add(new ProcessClock(MAILBOX, name, it.clockOffset())));
+        searchNodes()
+                .forEach((name, it) -> all.add(new ProcessClock(SEARCH, name, it.clockOffset())));
+        for (ProbeService.Report it : frontEnds()) {
+            all.add(new ProcessClock(FRONT_END, it.name().toString(), it.clockOffset()));
+        }
+        Duration middle = middle(all.stream().flatMap(it -> it.offset.stream()).sorted().toList());
+        List<Symptom> found = new ArrayList<>();
+        for (ProcessClock clock : all) {
+            Duration error = clock.offset.orElse(middle).minus(middle);
+            if (error.abs().compareTo(CLOCK_ERROR) > 0) {
+                found.add(Symptom.of(Kind.CLOCK, clock.part, clock.name, error, false));
+            }
+        }
+        return found;
     }
 
-    /** The clock of a process, and how far it is ahead of this node's. */
-    private record ClockOf(String part, String name, Duration offset) {}
-
-    private static void add(
-            String part, String name, Optional<Duration> offset, List<ClockOf> clocks) {
-        offset.ifPresent(it -> clocks.add(new ClockOf(part, name, it)));
-    }
-
-    /** The median. Of two in the middle, the one that is nearer to this node's clock. */
+    /** The median; if two are in the middle, the one that is nearer to this node's clock. */
     private static Duration middle(List<Duration> sorted) {
         if (sorted.isEmpty()) {
             return Duration.ZERO;

@@ -11,6 +11,7 @@ import io.culver.model.Version;
 import io.culver.model.privacy.PrivateNetworks;
 import io.culver.node.frame.api.Surroundings;
 import io.culver.node.frame.grpc.OperationsClient;
+import io.culver.proto.routing.CallerName;
 import io.culver.proto.routing.Nodes;
 import io.culver.proto.routing.ProbeService;
 import io.culver.storage.StoreMarks;
@@ -135,11 +136,11 @@ public record Upgrade(StoreMarks marks, Peers peers, Surroundings process, Other
 
     /** One that hangs, or has just connected, may have such a peer. */
     private Optional<String> unheardFrontEnd(Roster roster) {
-        List<String> heard =
+        List<CallerName> heard =
                 process.sensors().callers().stream().map(ProbeService.Report::name).toList();
         return roster.members().stream()
                 .filter(it -> it.role().equals("lmtp"))
-                .map(it -> it.role() + " " + it.name())
+                .map(it -> new CallerName(it.role(), it.name()))
                 .filter(it -> !heard.contains(it))
                 .findFirst()
                 .map(it -> it + " has not reported its connections: wait some seconds, or stop it");
