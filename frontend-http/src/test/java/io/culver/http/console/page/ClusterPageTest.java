@@ -130,6 +130,12 @@ class ClusterPageTest {
         assertFalse(text.contains("ready"), text);
     }
 
+    private static ClusterState.MailboxNode node(
+            String name, Readiness state, boolean isEjected, int weight) {
+        return new ClusterState.MailboxNode(
+                name, state, isEjected, weight, false, Optional.empty());
+    }
+
     @Test
     void showsEachNodeWithItsState() {
         String text =
@@ -137,27 +143,9 @@ class ClusterPageTest {
                         new ClusterState(
                                 false,
                                 List.of(
-                                        new ClusterState.MailboxNode(
-                                                "m1",
-                                                Readiness.READY,
-                                                false,
-                                                100,
-                                                true,
-                                                Optional.empty()),
-                                        new ClusterState.MailboxNode(
-                                                "m2",
-                                                Readiness.JOINING,
-                                                false,
-                                                40,
-                                                false,
-                                                Optional.empty()),
-                                        new ClusterState.MailboxNode(
-                                                "m3",
-                                                Readiness.JOINING,
-                                                true,
-                                                0,
-                                                false,
-                                                Optional.empty())),
+                                        node("m1", Readiness.READY, false, 100),
+                                        node("m2", Readiness.JOINING, false, 40),
+                                        node("m3", Readiness.JOINING, true, 0)),
                                 List.of(new ClusterState.SearchNode("s1", true, Optional.empty())),
                                 List.of(
                                         new ClusterState.FrontEnd(

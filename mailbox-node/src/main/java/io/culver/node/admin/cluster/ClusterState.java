@@ -1,7 +1,9 @@
 package io.culver.node.admin.cluster;
 
 import io.culver.model.Version;
+import io.culver.node.frame.api.TextForms;
 import io.culver.node.frame.task.OpenTasks;
+import io.culver.proto.routing.Weight;
 import io.culver.storage.StoreLayout;
 import java.time.Duration;
 import java.time.Instant;
@@ -57,7 +59,32 @@ public record ClusterState(
             boolean ejected,
             int weight,
             boolean answering,
-            Optional<Version> version) {}
+            Optional<Version> version) {
+        /** A node without a weight is down. */
+        static MailboxNode of(
+                String name,
+                Optional<Weight> weight,
+                boolean answering,
+                Optional<Version> version) {
+            Readiness state = weight.map(MailboxNode::stateOf).orElse(Readiness.DOWN);
+            Weight known = weight.orElse(Weight.NONE);
+            return new MailboxNode(
+                    name, state, known.isPassedOver(), known.percent(), answering, version);
+        }
+
+        /** The last release cannot read a further state, so an ejection is a field of its own. */
+        private static Readiness stateOf(Weight weight) {
+            if (weight.isLeaving()) {
+                return Readiness.LEAVING;
+            }
+            return weight.isFull() ? Readiness.READY : Readiness.JOINING;
+        }
+
+        String line() {
+            String word = ejected ? "ejected" : TextForms.format(state);
+            return "mailbox node %s: %s, weight %s".formatted(name, word, weight);
+        }
+    }
 
     public record SearchNode(String name, boolean ready, Optional<Version> version) {}
 

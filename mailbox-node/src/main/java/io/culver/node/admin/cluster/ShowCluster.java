@@ -70,11 +70,9 @@ public record ShowCluster() implements Operation<ClusterTopic, ClusterState> {
             Surroundings process, Call<ClusterTopic> on) {
         if (process.mailbox().isEmpty()) {
             return List.of(
-                    new ClusterState.MailboxNode(
+                    ClusterState.MailboxNode.of(
                             THIS_PROCESS,
-                            ClusterState.Readiness.READY,
-                            false,
-                            Weight.FULL.percent(),
+                            Optional.of(Weight.FULL),
                             true,
                             Optional.of(Version.OWN)));
         }
@@ -89,25 +87,13 @@ public record ShowCluster() implements Operation<ClusterTopic, ClusterState> {
         own.ifPresent(it -> versions.put(it, Version.OWN));
         return ring.all().stream()
                 .sorted()
-                .map(name -> {
-                    Optional<Weight> weight = Optional.ofNullable(weights.get(name));
-                    return new ClusterState.MailboxNode(
-                            name,
-                            weight.map(ShowCluster::state).orElse(ClusterState.Readiness.DOWN),
-                            weight.filter(Weight::isPassedOver).isPresent(),
-                            weight.map(Weight::percent).orElse(0),
-                            own.equals(Optional.of(name)),
-                            Optional.ofNullable(versions.get(name)));
-                })
+                .map(name ->
+                        ClusterState.MailboxNode.of(
+                                name,
+                                Optional.ofNullable(weights.get(name)),
+                                own.equals(Optional.of(name)),
+                                Optional.ofNullable(versions.get(name))))
                 .toList();
-    }
-
-    private static ClusterState.Readiness state(Weight weight) {
-        if (weight.isLeaving()) {
-            return ClusterState.Readiness.LEAVING;
-        }
-        // The last release cannot read a further state, so an ejection is a field of its own.
-        return !weight.isFull() ? ClusterState.Readiness.JOINING : ClusterState.Readiness.READY;
     }
 
     static List<ClusterState.SearchNode> searchNodes(Surroundings process) {
@@ -152,10 +138,7 @@ public record ShowCluster() implements Operation<ClusterTopic, ClusterState> {
 
     @Override
     public void print(ClusterState state, Output out) {
-        for (ClusterState.MailboxNode it : state.mailboxNodes()) {
-            String word = it.ejected() ? "ejected" : TextForms.format(it.state());
-            out.line("mailbox node %s: %s, weight %d", it.name(), word, it.weight());
-        }
+        state.mailboxNodes().forEach(it -> out.line("%s", it.line()));
         state.searchNodes()
                 .forEach(it ->
                         out.line("search node %s: %s", it.name(), it.ready() ? "ready" : "down"));
