@@ -5,6 +5,7 @@ import io.culver.mailbox.codec.meta.ContentBlob;
 import io.culver.mailbox.domain.AccountState;
 import io.culver.mailbox.ingest.SweptReplies;
 import io.culver.mailbox.limits.MailboxLimits;
+import io.culver.mailbox.limits.RetentionLimits;
 import io.culver.mailbox.owner.ContentDeleter;
 import io.culver.mailbox.store.BlobStore;
 import io.culver.mailbox.store.MessageStore;
@@ -19,8 +20,11 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -138,9 +142,22 @@ public final class DeleteContents implements ContentDeleter {
     }
 
     @Override
-    public boolean isAny(AccountId account, List<EmailId> emails) {
-        MetaPage page = metas.get(account, emails);
-        return !page.found().isEmpty() || !page.damaged().isEmpty();
+    public OptionalLong firstId(AccountId account, long from, long to) {
+        long at = metas.skipUnused(account, from, to);
+        while (at < to) {
+            long end = Math.min(to, at + RetentionLimits.SWEPT_AT_ONCE);
+            MetaPage page =
+                    metas.get(account, LongStream.range(at, end).mapToObj(EmailId::new).toList());
+            OptionalLong first =
+                    Stream.concat(page.found().keySet().stream(), page.damaged().stream())
+                            .mapToLong(EmailId::value)
+                            .min();
+            if (first.isPresent()) {
+                return first;
+            }
+            at = metas.skipUnused(account, end, to);
+        }
+        return OptionalLong.empty();
     }
 
     /** Returns the contents that stay, as their metadata cannot be decoded. */

@@ -5,6 +5,7 @@ import io.culver.mailbox.domain.AccountState;
 import io.culver.model.AccountId;
 import io.culver.model.EmailId;
 import java.util.List;
+import java.util.OptionalLong;
 
 /** Deletes contents (octets and metas of messages) that no mailbox refers to. */
 public interface ContentDeleter {
@@ -39,6 +40,6 @@ public interface ContentDeleter {
      */
     default void forget(AccountId account) {}
 
-    /** Whether any of these contents has a meta. */
-    boolean isAny(AccountId account, List<EmailId> emails);
+    /** The first id from {@code from} on and below {@code to} that has a meta, sound or not. */
+    OptionalLong firstId(AccountId account, long from, long to);
 }

@@ -4,6 +4,7 @@ import io.culver.mailbox.domain.AccountState;
 import io.culver.model.AccountId;
 import io.culver.model.EmailId;
 import java.util.List;
+import java.util.OptionalLong;
 
 /** Asks before each batch, so that a new hold stops a deletion that is under way. */
 record GuardedDeleter(ContentDeleter all, DeletionGuard guard) implements ContentDeleter {
@@ -40,8 +41,8 @@ record GuardedDeleter(ContentDeleter all, DeletionGuard guard) implements Conten
     }
 
     @Override
-    public boolean isAny(AccountId account, List<EmailId> emails) {
-        return all.isAny(account, emails);
+    public OptionalLong firstId(AccountId account, long from, long to) {
+        return all.firstId(account, from, to);
     }
 
     @Override

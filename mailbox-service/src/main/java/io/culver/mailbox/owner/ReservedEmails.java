@@ -6,6 +6,7 @@ import io.culver.mailbox.domain.Change;
 import io.culver.mailbox.domain.Checkpoint;
 import io.culver.mailbox.domain.RecentChanges;
 import io.culver.mailbox.limits.BackupLimits;
+import io.culver.mailbox.limits.MailboxLimits;
 import io.culver.mailbox.limits.RetentionLimits;
 import io.culver.mailbox.store.Head;
 import io.culver.model.AccountId;
@@ -19,6 +20,7 @@ import io.culver.model.ModSeq;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
 
@@ -30,8 +32,7 @@ record ReservedEmails(AccountId account, OwnerEnvironment environment) {
         long first = lives.later().isEmpty() ? 1 : lives.later().getLast().firstEmail().value();
         return lives.emailsBelow(
                 unlessDamaged(
-                        () -> endFromLog(head),
-                        () -> endFromContents(first, RetentionLimits.UNUSED_EMAIL_IDS)));
+                        () -> endFromLog(head), () -> endFromContents(first, largestGap(head))));
     }
 
     /**
@@ -124,15 +125,27 @@ record ReservedEmails(AccountId account, OwnerEnvironment environment) {
         return end;
     }
 
-    /** The first email id after the contents that are found. */
-    private long endFromContents(long first, int largestGap) {
+    /** An account has no more unused ids in a row than all entries of its log can have reserved. */
+    private static long largestGap(Head head) {
+        long entries = Math.min(head.seq().value(), RetentionLimits.UNUSED_EMAIL_IDS);
+        long reserved = entries * MailboxLimits.RESERVED_EMAIL_IDS;
+        return Math.min(reserved + BackupLimits.UNUSED_EMAIL_IDS, RetentionLimits.UNUSED_EMAIL_IDS);
+    }
+
+    /** The end of the last batch of ids in which a content is found. */
+    private long endFromContents(long first, long largestGap) {
         long end = first;
-        for (long to = end; to < end + largestGap; ) {
-            to += RetentionLimits.SWEPT_AT_ONCE;
-            if (environment.contents().isAny(account, emailsBefore(to, first))) {
-                end = to;
+        while (true) {
+            OptionalLong next =
+                    environment.contents().firstId(account, end, end + inBatches(largestGap));
+            if (next.isEmpty()) {
+                return end;
             }
+            end += inBatches(next.getAsLong() + 1 - end);
         }
-        return end;
+    }
+
+    private static long inBatches(long ids) {
+        return Math.ceilDiv(ids, RetentionLimits.SWEPT_AT_ONCE) * RetentionLimits.SWEPT_AT_ONCE;
     }
 }

@@ -80,6 +80,12 @@ public interface MessageStore {
      */
     List<EmailId> listAfter(AccountId account, long email);
 
+    /**
+     * Passes over ids without contents, if that is faster than {@link #get}. Returns an id from
+     * {@code from} to {@code to}, such that none between {@code from} and it has a meta.
+     */
+    long skipUnused(AccountId account, long from, long to);
+
     ThreadLinks threads();
 
     /** Absent if the store keeps the whole metas of old mail. */

@@ -19,6 +19,8 @@ import io.culver.mailbox.contents.AppendMessages;
 import io.culver.mailbox.limits.RetentionLimits;
 import io.culver.mailbox.peer.Peers;
 import io.culver.mailbox.peer.SweepShare;
+import io.culver.mailbox.store.MessageStore;
+import io.culver.mailbox.store.SlimMetasContract;
 import io.culver.mailbox.upkeep.AccountRemoval;
 import io.culver.mailbox.upkeep.SweepRounds;
 import io.culver.mailbox.watch.NewMailNotices;
@@ -47,6 +49,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** All data of a deleted account are removed, but not before its retention has ended. */
 class AccountRemovalTest {
@@ -229,6 +233,33 @@ class AccountRemovalTest {
 
         round();
         assertNothingLeft();
+    }
+
+    /** A short log cannot have reserved high ids, so the removal does not read a million. */
+    @ParameterizedTest
+    @CsvSource({"0, 30000, true", "0, 1000000, false", "256, 1000000, true"})
+    void searchesADamagedAccountAsFarAsItsLogCanHaveReserved(int entries, long id, boolean isRead) {
+        fill();
+        AccountOwners node = rig.node();
+        for (int i = 0; i < entries; i++) {
+            rig.create(node.owner(OwnerRig.ACCOUNT), "m" + i);
+        }
+        node.close();
+        var far = new EmailId(id);
+        MessageStore metas = rig.store().messages();
+        metas.put(
+                OwnerRig.ACCOUNT,
+                far,
+                SlimMetasContract.meta(ContentBlob.of(OwnerRig.ACCOUNT, far), "\r\nfar"));
+        delete();
+        rig.store()
+                .snapshots()
+                .delete(OwnerRig.ACCOUNT, rig.store().snapshots().list(OwnerRig.ACCOUNT));
+        clock.advance(Duration.ofDays(15));
+
+        round();
+        assertNothingLeft();
+        assertEquals(isRead, metas.get(OwnerRig.ACCOUNT, List.of(far)).found().isEmpty());
     }
 
     /** An account must not be restored while its mail is being removed. */

@@ -37,6 +37,9 @@ final class CassandraMessageStore implements MessageStore {
      */
     private static final int BATCH = 80;
 
+    /** The ids of about as many partitions as the client reads at once. */
+    private static final int PROBED_IDS = 7 * 256;
+
     private final CqlClient client;
     private final MessageMetaTable metas;
     private final SlimMetaTable slim;
@@ -205,6 +208,20 @@ final class CassandraMessageStore implements MessageStore {
     @Override
     public List<EmailId> listAfter(AccountId account, long email) {
         return List.of();
+    }
+
+    /** Reads the tables in the order of {@link MetaPage}, as a meta can move between them. */
+    @Override
+    public long skipUnused(AccountId account, long from, long to) {
+        for (long at = from; at < to; at += PROBED_IDS) {
+            long end = Math.min(to, at + PROBED_IDS);
+            long first = metas.firstId(account, at, end);
+            first = metas.firstId(account, at, slim.firstId(account, at, first));
+            if (first < end) {
+                return first;
+            }
+        }
+        return to;
     }
 
     @Override

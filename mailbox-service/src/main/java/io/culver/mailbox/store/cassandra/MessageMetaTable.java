@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 
 /**
  * Table {@code message_meta}: the metas of messages, up to 256 per partition, written once. Those
@@ -40,6 +41,11 @@ final class MessageMetaTable {
             """
             SELECT email_id, octets FROM message_meta
             WHERE account_id = :account AND bucket = :bucket AND email_id IN :emails
+            """;
+    private static final String FIRST =
+            """
+            SELECT email_id FROM message_meta
+            WHERE account_id = :account AND bucket = :bucket AND email_id >= :email LIMIT 1
             """;
     private static final String DELETE =
             """
@@ -88,6 +94,7 @@ final class MessageMetaTable {
     private final PreparedStatement insertWhole;
     private final PreparedStatement select;
     private final PreparedStatement selectOctets;
+    private final PreparedStatement first;
     private final PreparedStatement delete;
     private final PreparedStatement withOctets;
     private final PreparedStatement deleteOctets;
@@ -98,6 +105,7 @@ final class MessageMetaTable {
         insertWhole = client.prepare(INSERT_WHOLE);
         select = client.prepare(SELECT);
         selectOctets = client.prepare(SELECT_OCTETS);
+        first = client.prepare(FIRST);
         delete = client.prepare(DELETE);
         withOctets = client.prepare(WITH_OCTETS);
         deleteOctets = client.prepare(DELETE_OCTETS);
@@ -137,6 +145,22 @@ final class MessageMetaTable {
             found.put(new EmailId(row.getLong("email_id")), Columns.octets(row, "meta").shared());
         }
         return found;
+    }
+
+    /** The first id from {@code from} on that has a row, but at most {@code to}. */
+    long firstId(AccountId account, long from, long to) {
+        return firstId(client, first, account, from, to);
+    }
+
+    static long firstId(
+            CqlClient client, PreparedStatement first, AccountId account, long from, long to) {
+        List<BoundStatement> queries =
+                LongStream.rangeClosed(from >> BUCKET_BITS, (to - 1) >> BUCKET_BITS)
+                        .mapToObj(bucket -> of(first, account, bucket).setLong("email", from))
+                        .toList();
+        return client.all(queries).stream()
+                .mapToLong(it -> it.getLong("email_id"))
+                .reduce(to, Math::min);
     }
 
     /** Returns the octets that are beside metas, with one query per partition. */

@@ -19,6 +19,11 @@ final class SlimMetaTable {
             SELECT email_id, meta FROM slim_meta
             WHERE account_id = :account AND bucket = :bucket AND email_id IN :emails
             """;
+    private static final String FIRST =
+            """
+            SELECT email_id FROM slim_meta
+            WHERE account_id = :account AND bucket = :bucket AND email_id >= :email LIMIT 1
+            """;
     private static final String DELETE =
             """
             DELETE FROM slim_meta
@@ -42,11 +47,13 @@ final class SlimMetaTable {
 
     private final CqlClient client;
     private final PreparedStatement select;
+    private final PreparedStatement first;
     private final PreparedStatement delete;
 
     SlimMetaTable(CqlClient client) {
         this.client = client;
         select = client.prepare(SELECT);
+        first = client.prepare(FIRST);
         delete = client.prepare(DELETE);
     }
 
@@ -61,6 +68,11 @@ final class SlimMetaTable {
     /** Returns the metas that exist, with one query per partition. */
     Map<EmailId, byte[]> select(AccountId account, Collection<EmailId> ids) {
         return MessageMetaTable.metas(client.all(MessageMetaTable.queries(select, account, ids)));
+    }
+
+    /** The first id from {@code from} on that has a row, but at most {@code to}. */
+    long firstId(AccountId account, long from, long to) {
+        return MessageMetaTable.firstId(client, first, account, from, to);
     }
 
     /** The statements that delete rows: one for each partition. */

@@ -288,6 +288,12 @@ final class EmbeddedMessageStore implements MessageStore {
                 (key, _) -> new EmailId(RowKeys.number(key)));
     }
 
+    /** Only reads by id get past a damaged file. */
+    @Override
+    public long skipUnused(AccountId account, long from, long to) {
+        return from;
+    }
+
     @Override
     public ThreadLinks threads() {
         return new EmbeddedThreadLinks(database);

@@ -54,4 +54,9 @@ public abstract class SimpleMessageStore implements MessageStore {
     public List<EmailId> listAfter(AccountId account, long email) {
         return List.of();
     }
+
+    @Override
+    public long skipUnused(AccountId account, long from, long to) {
+        return from;
+    }
 }

@@ -1,16 +1,25 @@
 package io.culver.mailbox.store.cassandra;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.culver.mailbox.codec.meta.ContentBlob;
 import io.culver.mailbox.store.BlobStore;
 import io.culver.mailbox.store.BlobStoreContract;
 import io.culver.mailbox.store.ContentsContract;
 import io.culver.mailbox.store.MessageStore;
 import io.culver.mailbox.store.MessageStoreContract;
+import io.culver.mailbox.store.SlimMetasContract;
 import io.culver.mailbox.store.Store;
 import io.culver.mailbox.store.StoreContracts;
+import io.culver.model.AccountId;
+import io.culver.model.EmailId;
 import io.culver.storage.cassandra.SharedCassandra;
+import java.util.List;
+import java.util.UUID;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Test;
 
 class CassandraStoreIT extends StoreContracts {
     private static Store store;
@@ -77,5 +86,28 @@ class CassandraStoreIT extends StoreContracts {
         protected MessageStore reader() {
             return other.messages();
         }
+    }
+
+    @Test
+    void skipsToTheNextMetaOfEitherForm() {
+        var account = new AccountId(UUID.randomUUID());
+        MessageStore messages = store.messages();
+        for (long id : List.of(300L, 301L, 9_000L, 1_000_000L)) {
+            var email = new EmailId(id);
+            messages.put(
+                    account,
+                    email,
+                    SlimMetasContract.meta(ContentBlob.of(account, email), "Subject: a\r\n\r\nb"));
+        }
+        messages.slimMetas()
+                .orElseThrow()
+                .slim(account, List.of(new EmailId(300), new EmailId(9_000)));
+
+        assertEquals(299, messages.skipUnused(account, 1, 299));
+        assertEquals(300, messages.skipUnused(account, 1, 1 << 20));
+        assertEquals(301, messages.skipUnused(account, 301, 1 << 20));
+        assertEquals(9_000, messages.skipUnused(account, 302, 1 << 20));
+        assertEquals(1_000_000, messages.skipUnused(account, 9_001, 1 << 20));
+        assertEquals(1 << 20, messages.skipUnused(account, 1_000_001, 1 << 20));
     }
 }

@@ -8,6 +8,7 @@ import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.node.feature.bucket.domain.Label;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
@@ -84,8 +85,8 @@ public final class KeyDeleter implements ContentDeleter {
     }
 
     @Override
-    public boolean isAny(AccountId account, List<EmailId> emails) {
-        return rows.isAny(account, emails);
+    public OptionalLong firstId(AccountId account, long from, long to) {
+        return rows.firstId(account, from, to);
     }
 
     @Override

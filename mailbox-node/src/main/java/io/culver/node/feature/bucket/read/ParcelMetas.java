@@ -84,6 +84,11 @@ record ParcelMetas(MessageStore rows, WholeMetas parcels, BiConsumer<AccountId, 
     }
 
     @Override
+    public long skipUnused(AccountId account, long from, long to) {
+        return rows.skipUnused(account, from, to);
+    }
+
+    @Override
     public ThreadLinks threads() {
         return rows.threads();
     }
