@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The files in the data directory by which commands find the running service: its port, and the
@@ -25,6 +26,29 @@ public record AdministrationFiles(Path data) {
     /** Has the path and the file key of the directory in which the service wrote these files. */
     private Path originFile() {
         return data.resolve("administration.origin");
+    }
+
+    /** Has the path of the service's file of master keys, or nothing. */
+    private Path keysPathFile() {
+        return data.resolve("administration.keys-path");
+    }
+
+    /** The path is empty if the service has no master keys. */
+    public void writeKeysPath(String file) throws IOException {
+        PrivateFiles.write(
+                keysPathFile(), file.isEmpty() ? "" : Path.of(file).toAbsolutePath().toString());
+    }
+
+    /** The path of the service's file of master keys, if this is that file under any name. */
+    public Optional<Path> keysFileSameAs(Path file) {
+        try {
+            Path own = Path.of(Files.readString(keysPathFile()));
+            return own.isAbsolute() && Files.isSameFile(own, file)
+                    ? Optional.of(own)
+                    : Optional.empty();
+        } catch (IOException _) {
+            return Optional.empty(); // the service is elsewhere, or the command fails without it
+        }
     }
 
     public void writePort(int port) throws IOException {
@@ -62,5 +86,6 @@ public record AdministrationFiles(Path data) {
         Files.deleteIfExists(portFile());
         Files.deleteIfExists(token());
         Files.deleteIfExists(originFile());
+        Files.deleteIfExists(keysPathFile());
     }
 }

@@ -1,6 +1,8 @@
 package io.culver.standalone.command;
 
 import io.culver.model.GroupName;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
 import io.culver.model.Secret;
 import io.culver.model.sieve.ScriptText;
 import io.culver.node.admin.account.SetPassword;
@@ -24,6 +26,7 @@ import io.culver.node.frame.api.WrongUsage;
 import io.culver.node.frame.file.DeleteFile;
 import io.culver.node.frame.grpc.OperationsClient;
 import io.culver.standalone.administration.AdministrationClient;
+import io.culver.standalone.administration.AdministrationFiles;
 import io.culver.standalone.config.ScriptFiles;
 import io.culver.standalone.server.KeyFiles;
 import io.culver.storage.codec.SealingKeys;
@@ -337,12 +340,26 @@ final class OperationCommand implements Callable<Integer>, Output {
         }
     }
 
+    private SafeCopy safeCopy(Path file) {
+        Optional<Path> own =
+                new AdministrationFiles(spec.findOption("--data").getValue())
+                        .keysFileSameAs(
+                                file.equals(StandardStreams.DASH) ? Path.of("/dev/stdin") : file);
+        if (own.isPresent()) {
+            throw new MailException(
+                    MailError.CANNOT,
+                    "--safe-copy: %s is the node's own file %s, and no copy: fetch the copy that you keep outside the cluster"
+                            .formatted(file, own.get()));
+        }
+        return SafeCopy.of(safeKeys(file));
+    }
+
     private Object parse(Field field, String text) {
         if (field.type() == ScriptText.class) {
             return scripts.computeIfAbsent(text, it -> script(Path.of(it)));
         }
         if (field.type() == SafeCopy.class) {
-            return safeCopies.computeIfAbsent(text, it -> SafeCopy.of(safeKeys(Path.of(it))));
+            return safeCopies.computeIfAbsent(text, it -> safeCopy(Path.of(it)));
         }
         String name =
                 field.argument().option().isEmpty() ? label(field) : field.argument().option();

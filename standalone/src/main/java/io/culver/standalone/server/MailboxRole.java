@@ -332,6 +332,7 @@ final class MailboxRole {
         InetSocketAddress address =
                 Addresses.of(
                         "culver.administration", "127.0.0.1", settings.administration().port());
+        files.writeKeysPath(settings.encryption().masterKeys());
         started.listen(address, files);
         HealthCheck health = started.node().health();
         process.management().decide(Management.STORE, () -> health.isReady(inCluster.get()));

@@ -24,6 +24,7 @@ import io.culver.testkit.Eventually;
 import io.culver.testkit.imap.ImapClient;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -67,7 +68,12 @@ abstract class LostKeyContract {
         return id;
     }
 
-    private AccountId addMarked() throws Exception {
+    private String enable() throws IOException {
+        return "encryption enable --safe-copy="
+                + Files.copy(server.keyFile, folder.resolve("copy"));
+    }
+
+    AccountId addMarked() throws Exception {
         try (var pushes = new PushService()) {
             var _ = new MarkedAccount(server.api, pushes);
         }
@@ -92,11 +98,13 @@ abstract class LostKeyContract {
                                 .gauge()
                         != null);
         server.advance(Duration.ofHours(3));
-        server.fails("cluster check", ada.toString());
+        server.fails(
+                "cluster check",
+                "data key of account " + ada + ": the store lacks it; run '" + RECOVER);
         String status = server.fails("encryption status", ADA + ": its data key is missing");
         assertTrue(status.contains("accounts with plain data: 0 of 2"), status);
         assertFalse(status.contains("encryption enable"), status);
-        server.fails("encryption enable --safe-copy=" + server.keyFile, RECOVER);
+        server.fails(enable(), RECOVER);
         assertTrue(server.fails("account verify --all", ADA).contains(NEIGHBOUR + ": "));
         assertTrue(server.fails("search rebuild --all", ADA).contains(NEIGHBOUR + ": rebuilt"));
         assertTrue(server.fails("account resync --all", ADA).contains(NEIGHBOUR + " anew"));
@@ -331,7 +339,7 @@ abstract class LostKeyContract {
         Registry.Row right = server.lose(Encryption.INSTALLATION, loss);
 
         server.fails("encryption status", "missing: data key of the installation");
-        server.fails("encryption enable --safe-copy=" + server.keyFile, "is missing");
+        server.fails(enable(), "is missing");
         assertEquals(List.of("first"), server.words(ADA));
         server.must("account delete --now " + NAME);
 

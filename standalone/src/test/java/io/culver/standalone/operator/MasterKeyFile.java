@@ -2,6 +2,7 @@ package io.culver.standalone.operator;
 
 import io.culver.storage.codec.SealingKey;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,7 +12,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** A file of master keys, which is also the operator's safe copy. It begins with the key 1. */
+/** A file of master keys, of which each command gets a safe copy. It begins with the key 1. */
 final class MasterKeyFile {
     private final Path file;
     private final List<Integer> numbers = new ArrayList<>();
@@ -66,12 +67,20 @@ final class MasterKeyFile {
         return new String[] {"mailbox.master-keys=" + file};
     }
 
+    private Path copy() {
+        try {
+            return Files.copy(file, Path.of(file + ".copy"), StandardCopyOption.REPLACE_EXISTING);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
     String enable() {
-        return "encryption enable --safe-copy=" + file;
+        return "encryption enable --safe-copy=" + copy();
     }
 
     String rotate() {
-        return "encryption rotate --safe-copy=" + file;
+        return "encryption rotate --safe-copy=" + copy();
     }
 
     /**

@@ -214,4 +214,26 @@ class NeverPlainByAccidentTest {
             site.must(enable);
         }
     }
+
+    @Test
+    void theNodesOwnFileIsNoSafeCopy() throws IOException {
+        Path own = folder.resolve("master-keys");
+        try (Site site = open("a", masters.settings(false))) {
+            List<Path> names =
+                    List.of(
+                            own,
+                            site.data().resolve(site.data().relativize(own)),
+                            Files.createSymbolicLink(folder.resolve("soft"), own),
+                            Files.createLink(folder.resolve("hard"), own));
+            for (Path name : names) {
+                for (String command : List.of("enable", "rotate")) {
+                    Site.Ended ended = site.run("encryption " + command + " --safe-copy=" + name);
+                    assertEquals(1, ended.exit(), ended.output());
+                    assertSays(name + " is the node's own file " + own, ended.output());
+                }
+            }
+            assertSays("encryption: off", site.must("encryption status --summary"));
+            site.must(masters.enable());
+        }
+    }
 }

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** An encrypted site whose operator follows the guide. Its file is the only copy of its keys. */
+/** An encrypted site whose operator follows the guide. It keeps no copy of its keys. */
 final class KeyedSite implements AutoCloseable {
     final PastSite site;
 
@@ -46,7 +46,9 @@ final class KeyedSite implements AutoCloseable {
 
     void rotate() throws IOException, InterruptedException {
         Files.writeString(keys, newKey() + "\n" + Files.readString(keys));
-        site.run("encryption", "rotate", "--safe-copy=" + keys);
+        Path copy = Files.copy(keys, Path.of(keys + ".copy"));
+        site.run("encryption", "rotate", "--safe-copy=" + copy);
+        Files.delete(copy);
     }
 
     void backUp() throws IOException, InterruptedException {
