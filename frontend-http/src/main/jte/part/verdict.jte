@@ -14,7 +14,7 @@
     @endif
     @for(var it : health.symptoms())
         <div>
-            ${t.say(Words.key("cluster.symptom", it.kind()), it.subject(), it.time(), it.by().orElse(""))}
+            ${t.say(it.isOfDataKey() ? "cluster.symptom.lost-key" : Words.key("cluster.symptom", it.kind()), it.subject(), it.time(), it.by().orElse(""))}
             @if(it.passedOver())${t.say("cluster.passed-over")}@endif
         </div>
     @endfor

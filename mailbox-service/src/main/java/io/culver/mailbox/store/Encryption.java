@@ -12,6 +12,9 @@ public interface Encryption {
     /** The owner of the data key for values that belong to no account. */
     AccountId INSTALLATION = new AccountId(new UUID(0, 0));
 
+    /** How the name of a missing data key begins. */
+    String DATA_KEY_OF = "data key of ";
+
     AccountRows accountRows();
 
     MasterKeys masterKeys();

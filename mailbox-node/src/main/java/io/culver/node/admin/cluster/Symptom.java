@@ -1,5 +1,6 @@
 package io.culver.node.admin.cluster;
 
+import io.culver.mailbox.store.Encryption;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
@@ -19,6 +20,9 @@ import java.util.Optional;
  */
 public record Symptom(
         Kind kind, String part, String name, long millis, Optional<String> by, boolean passedOver) {
+    private static final String LOST_KEY =
+            "the store lacks it; run 'culver encryption recover-key', or erase the account again if it was shredded. 'culver encryption status' has the names";
+
     public enum Kind {
         SLOW,
         SLOW_STORE,
@@ -49,11 +53,17 @@ public record Symptom(
         return kind == Kind.READ_ONLY || kind == Kind.FULL;
     }
 
+    /** Whether the key is missing in the store, so that no node's file can help. */
+    public boolean isOfDataKey() {
+        return kind == Kind.MISSING && name.startsWith(Encryption.DATA_KEY_OF);
+    }
+
     /** The part and its name, for people. */
     public String subject() {
         return switch (part) {
             case "mailbox", "search", "cassandra" -> (part + " node " + name).strip();
             case "front-end", "peer" -> name;
+            case "key" -> isOfDataKey() ? name : "key " + name;
             default -> (part + " " + name).strip();
         };
     }
@@ -72,7 +82,10 @@ public record Symptom(
                     case RECOVERING -> "was slow, and returns once it stays sound";
                     case AVOIDED -> "not reached or passed over by " + by.orElse("");
                     case FAILING -> "has failed in the last minute";
-                    case MISSING -> "the store needs it, but a mailbox node lacks it";
+                    case MISSING ->
+                            isOfDataKey()
+                                    ? LOST_KEY
+                                    : "the store needs it, but a mailbox node lacks it";
                     case READ_ONLY ->
                             "cannot write ("
                                     + by.orElse("")

@@ -31,7 +31,7 @@ final class MissingKeys {
     MailException ofAccount(AccountId account, BooleanSupplier isOver) {
         note(
                 account,
-                "data key of "
+                Encryption.DATA_KEY_OF
                         + (account.equals(Encryption.INSTALLATION)
                                 ? "the installation"
                                 : "account " + account),
