@@ -11,6 +11,7 @@ import io.culver.mailbox.store.encryption.EncryptionConfig;
 import io.culver.mailbox.store.encryption.KeyRows;
 import io.culver.model.AccountId;
 import io.culver.model.LoginName;
+import io.culver.node.admin.encryption.ClosedByRestore;
 import io.culver.node.admin.encryption.DueEncryption;
 import io.culver.node.admin.encryption.EncryptionStart;
 import io.culver.runtime.Parallel;
@@ -25,8 +26,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -207,11 +208,11 @@ public final class LaterKeys implements AutoCloseable {
     private static long nameClosed(Store store, Progress progress) {
         KeyRecovery recovery = store.encryption().orElseThrow().recovery();
         KeyRows own = rowsOf(store);
-        var closed = new AtomicLong();
+        Set<AccountId> closed = ConcurrentHashMap.newKeySet();
         Consumer<DirectoryEntry> check =
                 it -> {
                     if (own.findSound(it.account()).isEmpty() && recovery.isLost(it.account())) {
-                        closed.incrementAndGet();
+                        closed.add(it.account());
                         progress.step(
                                 "%s (%s) stays closed: the later backup lacks its key"
                                         .formatted(it.login(), it.account()));
@@ -225,7 +226,8 @@ public final class LaterKeys implements AutoCloseable {
             Parallel.forEach(AT_ONCE, page.entries(), it -> check.accept(it.entry()));
             after = page.next();
         } while (after.isPresent());
-        return closed.get();
+        new ClosedByRestore(store).write(closed);
+        return closed.size();
     }
 
     @Override

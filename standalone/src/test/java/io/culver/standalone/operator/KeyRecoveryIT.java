@@ -149,6 +149,7 @@ class KeyRecoveryIT {
         String said = restore(0, old + " --keys-from=" + later);
         assertSays("bob (%s) stays closed".formatted(bob), said);
         try (Site site = new Site(folder.resolve("b"), clock, settings("second"))) {
+            assertSays("bob: not checked: it stays closed", site.must("account verify --all"));
             site.must("cluster adopt --rehearsal --as-backed-up");
             assertHas(site, "ada", "first");
             assertTrue(keyOf(site, bob).isEmpty());

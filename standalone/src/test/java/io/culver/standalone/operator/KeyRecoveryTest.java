@@ -17,19 +17,15 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.accounts.store.Registry;
-import io.culver.file.PrivateFiles;
 import io.culver.mailbox.store.Encryption;
 import io.culver.mailbox.store.Store;
-import io.culver.mailbox.store.embedded.EmbeddedStore;
 import io.culver.mailbox.store.encryption.KeyRows;
 import io.culver.model.AccountId;
 import io.culver.model.Octets;
 import io.culver.standalone.Commands;
 import io.culver.standalone.past.FolderArchive;
-import io.culver.standalone.server.LoggedLines;
 import io.culver.storage.codec.MasterKeys;
 import io.culver.storage.codec.SealingKeys;
-import io.culver.storage.embedded.EmbeddedConfig;
 import io.culver.testkit.EarlierVersion;
 import io.culver.testkit.Eventually;
 import io.culver.testkit.proof.Proof;
@@ -37,7 +33,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -46,106 +41,16 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Keys come back from backups of the embedded store. {@link KeyRecoveryIT} has Cassandra. */
 @Proof
 @Timeout(300)
-class KeyRecoveryTest {
-    @TempDir private Path folder;
-
-    private final Desk.AheadClock clock = new Desk.AheadClock();
-    private final LoggedLines log = new LoggedLines("TEXT");
-    private MasterKeyFile masters;
-
-    @BeforeEach
-    void writeKeys() throws IOException {
-        log.listen();
-        masters = new MasterKeyFile(folder.resolve("master-keys"));
-        Files.writeString(
-                folder.resolve("culver.yml"),
-                "culver.mailbox.master-keys: " + folder.resolve("master-keys"));
-    }
-
-    @AfterEach
-    void leaveLog() {
-        log.leave();
-    }
-
-    private String[] settings() {
-        return masters.settings(true, "objects.round=1d", "holds.four-eyes=false");
-    }
-
-    private Site open(String name) throws IOException {
-        return new Site(folder.resolve(name), clock, settings());
-    }
-
-    private Path backUp(Site site, String name) throws IOException {
-        clock.advance(Duration.ofSeconds(1));
-        Path backup = Files.createDirectories(folder.resolve("backups")).resolve(name);
-        site.must("backup " + backup);
-        return backup;
-    }
-
-    /** The guide's rotation, with the destruction of the former key. Returns its backup. */
-    private Path rotate(Site site, String name) throws IOException {
-        int former = masters.numbers().getFirst();
-        masters.addKey();
-        site.must(masters.rotate());
-        Path backup = backUp(site, name);
-        site.must("encryption retire " + fingerprint(former));
-        masters.set(masters.numbers().subList(0, 1));
-        site.restart(settings());
-        return backup;
-    }
-
-    /** Changes rows while no node runs, as one would store its cached key again. */
-    private void change(Site site, Consumer<Store> change) throws IOException {
-        site.restartAfter(() -> {
-            try (Store store =
-                    EmbeddedStore.open(EmbeddedConfig.in(site.data().resolve("store")))) {
-                change.accept(store);
-            }
-        });
-    }
-
-    private void lose(Site site, AccountId... accounts) throws IOException {
-        List<Registry.Row> rows =
-                Stream.of(accounts).map(it -> keyOf(site, it).orElseThrow()).toList();
-        change(
-                site,
-                store -> rows.forEach(it -> assertTrue(store.accounts().registry().delete(it))));
-    }
-
-    private String restore(int exit, Path data, Path backup, String... options) {
-        Stream<String> words =
-                Stream.of(
-                        "restore",
-                        backup.toString(),
-                        "--data=" + data,
-                        "--config=" + folder.resolve("culver.yml"));
-        return Commands.output(
-                exit, Stream.concat(words, Stream.of(options)).toArray(String[]::new));
-    }
-
-    /** Returns what the command has printed. The former store is lost. */
-    private String restore(Site site, Path backup, String... options) throws IOException {
-        var said = new StringBuilder();
-        site.restartAfter(() -> {
-            PrivateFiles.deleteDirectory(site.data().resolve("store"));
-            said.append(restore(0, site.data(), backup, options));
-        });
-        return said.toString();
-    }
-
+class KeyRecoveryTest extends KeyBackups {
     @Test
     void aRetirementNamesTheAccountsThatStillNeedEarlierBackups() throws Exception {
         try (Site site = open("a")) {
@@ -373,6 +278,67 @@ class KeyRecoveryTest {
             site.must("account delete --now live");
             masters.addKey();
             site.must(masters.rotate());
+        }
+    }
+
+    @Test
+    void aShreddedAccountIsNamedButFailsNoRestore() throws IOException {
+        try (Site site = open("a")) {
+            AccountId live = add(site, "live");
+            AccountId erased = add(site, "erased");
+            site.must("mailbox share erased INBOX --with=live --rights=lr");
+            Path old = backUp(site, "old");
+            erase(site, "erased");
+            clock.advance(LONG);
+            Path later = rotate(site, "later");
+            var _ = restore(site, old, "--keys-from=" + later);
+
+            for (String command :
+                    List.of("account verify --all --content", "search verify --all")) {
+                String verified = site.must(command);
+                assertSays("erased: not checked: it stays closed", verified);
+                assertSays("live: sound", verified);
+                assertFalse(verified.contains("differences"), verified);
+            }
+            String adopted = site.must("cluster adopt --from=" + later);
+            assertSays(
+                    "erased: the account is deleted, as in the later record; it lacks its data key",
+                    adopted);
+            assertFalse(adopted.contains("undelete"), adopted);
+            assertTrue(keyOf(site, erased).isEmpty());
+            assertSays("erased", site.must("account deleted"));
+
+            lose(site, live);
+            assertFailsToVerify(site, "live");
+        }
+    }
+
+    private static void assertFailsToVerify(Site site, String name) {
+        Site.Ended ended = site.run("account verify --all");
+        assertEquals(1, ended.exit(), ended.output());
+        assertSays(name + ": not checked: A key for stored mail is missing", ended.output());
+        assertFalse(ended.output().contains("differences"), ended.output());
+    }
+
+    @Test
+    void anAccountWhoseKeyTheLaterBackupHadLostIsNotTakenForErased() throws IOException {
+        try (Site site = open("a")) {
+            AccountId ada = add(site, "ada");
+            Path old = backUp(site, "old");
+            lose(site, ada);
+            Path later = rotate(site, "later");
+            assertSays("stays closed", restore(site, old, "--keys-from=" + later));
+
+            Site.Ended adoption = site.run("cluster adopt --from=" + later);
+            assertEquals(1, adoption.exit(), adoption.output());
+            assertSays("not taken over: ada", adoption.output());
+            assertSays("state: enabled", site.must("account show ada"));
+
+            Path safe = Files.writeString(folder.resolve("safe"), MasterKeyFile.key(1));
+            site.must("encryption recover-key ada --from=%s --safe-copy=%s".formatted(old, safe));
+            assertHas(site, "ada", "first");
+            lose(site, ada);
+            assertFailsToVerify(site, "ada");
         }
     }
 

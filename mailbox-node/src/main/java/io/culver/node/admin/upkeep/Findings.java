@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -19,7 +20,11 @@ import java.util.stream.Stream;
  * messages.
  */
 final class Findings implements WalkListener {
+    private static final String CLOSED =
+            "not checked: it stays closed, as the later backup lacked its key. Erase it again if it was shredded; otherwise run 'culver encryption recover-key'";
+
     private final Consumer<Verified> progress;
+    private final Predicate<LoginName> isClosedByRestore;
     private Verified sums;
 
     /** The following fields are those of this account. */
@@ -29,7 +34,9 @@ final class Findings implements WalkListener {
     private News counts = News.NONE;
     private long differences;
 
-    private Findings(Verified earlier, Consumer<Verified> progress) {
+    private Findings(
+            Verified earlier, Consumer<Verified> progress, Predicate<LoginName> isClosedByRestore) {
+        this.isClosedByRestore = isClosedByRestore;
         this.sums = earlier;
         this.progress = progress;
     }
@@ -42,7 +49,15 @@ final class Findings implements WalkListener {
             String argument,
             Consumer<Verified> progress) {
         Verified earlier = on.task().lastProgress(Verified.class).orElse(Verified.NOTHING);
-        var findings = new Findings(earlier, progress);
+        var findings =
+                new Findings(
+                        earlier,
+                        progress,
+                        name ->
+                                on.directory()
+                                        .find(name)
+                                        .filter(it -> on.topic().closed().contains(it.account()))
+                                        .isPresent());
         chosen.run(
                 on,
                 on.topic().all(),
@@ -55,8 +70,15 @@ final class Findings implements WalkListener {
 
     @Override
     public void lacksKey(LoginName account, MailException refusal, WalkPosition position) {
-        news(account, News.noted("not checked: " + refusal.getMessage()));
-        ended(account, News.NONE, position);
+        boolean isExpected = isClosedByRestore.test(account);
+        String note =
+                isExpected
+                        ? CLOSED
+                        : "not checked: "
+                                + refusal.getMessage()
+                                + "; see 'culver encryption status'";
+        take(account, isExpected ? News.NONE : News.noted(note));
+        end(account, Optional.of(note), position);
     }
 
     @Override
@@ -76,6 +98,10 @@ final class Findings implements WalkListener {
     @Override
     public void ended(LoginName account, News totals, WalkPosition position) {
         take(account, totals);
+        end(account, Optional.empty(), position);
+    }
+
+    private void end(LoginName account, Optional<String> unchecked, WalkPosition position) {
         sums =
                 new Verified(
                         sums.accounts() + 1,
@@ -83,7 +109,7 @@ final class Findings implements WalkListener {
                         sums.differences() + differences,
                         Stream.concat(sums.examples().stream(), examples.stream()).toList(),
                         position.finished(),
-                        step(account, Optional.empty(), true),
+                        step(account, unchecked, true),
                         position.inSlices());
         progress.accept(sums);
     }

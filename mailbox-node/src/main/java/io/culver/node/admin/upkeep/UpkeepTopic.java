@@ -2,6 +2,7 @@ package io.culver.node.admin.upkeep;
 
 import io.culver.mailbox.MailboxService;
 import io.culver.mailbox.owner.AccountOwners;
+import io.culver.node.admin.encryption.ClosedByRestore;
 import io.culver.node.admin.listing.ListingTopic;
 import io.culver.node.admin.upkeep.grpc.SearchUpkeep;
 import io.culver.node.frame.api.Commands;
@@ -21,7 +22,8 @@ public record UpkeepTopic(
         AccountJob restoredFolders,
         AccountOwners owners,
         SearchUpkeep indexes,
-        ListingTopic listing)
+        ListingTopic listing,
+        ClosedByRestore closed)
         implements Topic {
     public static final Commands<UpkeepTopic> COMMANDS =
             new Commands<>(
@@ -54,6 +56,7 @@ public record UpkeepTopic(
                 all.jobs().offer(ListRestoredFolders.job(core.mail().owners())),
                 core.mail().owners(),
                 indexes,
-                listing);
+                listing,
+                new ClosedByRestore(core.mail().store()));
     }
 }

@@ -33,7 +33,8 @@ public record Verified(
      *
      * @param entries of its log; 0 for an index
      * @param expunged messages that its index still has; 0 for an account
-     * @param found the difference that was just found
+     * @param found the difference that was just found; if the account has ended, why it was not
+     *     checked
      */
     public record Step(
             LoginName account,
@@ -52,7 +53,9 @@ public record Verified(
         latest.ifPresent(it -> {
             if (it.found().isPresent()) {
                 out.line("%s: %s", given.orElse(it.account()), it.found().get());
-                out.fails();
+                if (it.differences() > 0) {
+                    out.fails();
+                }
             } else if (it.ended()) {
                 out.line(
                         "%s: %s (%s)",

@@ -6,6 +6,7 @@ import io.culver.model.MailException;
 import io.culver.node.frame.api.Repetition;
 import io.culver.node.frame.api.TakeOver;
 import io.culver.proto.log.LogText;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -27,6 +28,7 @@ final class Findings {
     private final Set<String> unreadable = new LinkedHashSet<>();
     private final Set<String> changes = new LinkedHashSet<>();
     private final Set<String> failures = new LinkedHashSet<>();
+    private final Set<Object> keyless = new HashSet<>();
     private long count;
 
     Findings(TakeOver.Order order) {
@@ -43,23 +45,28 @@ final class Findings {
         try {
             for (Repetition it : plan.get()) {
                 if (it.isGrant() || order.scope() != TakeOver.Scope.CREDENTIALS) {
-                    apply(subject + ": " + it.text(), it.action());
+                    apply(subject, subject + ": " + it.text(), it.action());
                 }
             }
         } catch (LaterStore.Unreadable _) {
             // The source has reported it, and the next kind may be readable.
         } catch (MailException refusal) {
-            failed(subject.toString(), refusal);
+            failed(subject, subject.toString(), refusal);
         }
     }
 
-    private void apply(String line, Runnable action) {
+    /** From now on, it is no failure if a change of this subject needs a missing key. */
+    synchronized void expectMissingKey(Object subject) {
+        keyless.add(subject);
+    }
+
+    private void apply(Object subject, String line, Runnable action) {
         try {
             if (!order.isPreview()) {
                 action.run();
             }
         } catch (MailException refusal) {
-            failed(line, refusal);
+            failed(subject, line, refusal);
             return;
         }
         log.atInfo()
@@ -78,7 +85,10 @@ final class Findings {
     }
 
     /** One account without its key must not keep the store closed for all. */
-    private synchronized void failed(String what, MailException refusal) {
+    private synchronized void failed(Object subject, String what, MailException refusal) {
+        if (refusal.has(Cause.MISSING_KEY) && keyless.contains(subject)) {
+            return;
+        }
         if (refusal.isTemporary() && !refusal.has(Cause.MISSING_KEY)) {
             throw refusal;
         }

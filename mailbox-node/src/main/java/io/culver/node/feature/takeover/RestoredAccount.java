@@ -61,6 +61,9 @@ record RestoredAccount(
                     Map.entry("the login link", AccessSections.LOGIN_LINKS),
                     Map.entry("push", PushSections.SUBSCRIPTIONS));
 
+    private static final String WITHOUT_KEY =
+            "; it lacks its data key, as a shredded account does, and stays closed. If you ever recover it, repeat its revocations";
+
     private AccountId id() {
         return own.account();
     }
@@ -79,6 +82,14 @@ record RestoredAccount(
 
     private List<Repetition> compareWith(LaterStore.Trace trace) {
         DirectoryEntry there = trace.entry().orElse(own);
+        // A shredded account has no key. Its deletion ends all access that cannot be compared.
+        boolean lacksKey =
+                trace.isDeleted()
+                        && Cause.MISSING_KEY.otherwise(
+                                () -> here.owners().guard().lacksKey(id()), false);
+        if (lacksKey) {
+            findings.expectMissingKey(own.login());
+        }
         repeat(() -> credentials(there, this::setPassword));
         if (order.scope() == TakeOver.Scope.CREDENTIALS) {
             return List.of();
@@ -92,7 +103,7 @@ record RestoredAccount(
         if (there.isDisabled() && !own.isDisabled()) {
             all.add(Repetition.revoking("the account is disabled", this::disable));
         }
-        all.addAll(trace.isDeleted() ? List.of(deletion()) : names(there));
+        all.addAll(trace.isDeleted() ? List.of(deletion(lacksKey)) : names(there));
         return List.copyOf(all);
     }
 
@@ -251,14 +262,18 @@ record RestoredAccount(
     }
 
     /** The retention runs from now on. Without one, a deletion could not be undone. */
-    private Repetition deletion() {
+    private Repetition deletion(boolean lacksKey) {
         AccountDeletion deletion = here.accounts().deletion();
+        String undoing =
+                lacksKey
+                        ? ", as in the later record" + WITHOUT_KEY
+                        : "; 'culver account undelete' undoes that";
         return deletion.canBeUndone(own)
                 ? Repetition.revoking(
-                        "the account is deleted; 'culver account undelete' undoes that",
-                        () -> deletion.delete(own.login()))
+                        "the account is deleted" + undoing, () -> deletion.delete(own.login()))
                 : Repetition.revoking(
-                        "the account was deleted; it is disabled instead, as its retention is too short to undo that",
+                        "the account was deleted; it is disabled instead, as its retention is too short to undo that"
+                                + (lacksKey ? WITHOUT_KEY : ""),
                         this::disable);
     }
 
