@@ -19,9 +19,9 @@
 @param Words t
 @param ShowAccount.Shown account
 @param Optional<MailServers> servers
-@param ShowSecondFactor.Shown factor
-@param ShowDemands.Shown demands
-@param ListLogins.History logins
+@param Optional<ShowSecondFactor.Shown> factor
+@param Optional<ShowDemands.Shown> demands
+@param List<ListLogins.Alarm> alarms
 @param ListSessions.Listed sessions
 @param List<HistoryChange> changes
 
@@ -34,13 +34,15 @@
     @endif
     @if(account.suspended())<div class="alert alert-warning">${t.text("suspension.on")}</div>@endif
     !{var state = account.suspended() ? "suspension.mark" : "account.enabled";}
-    @template.part.alarms(v, logins.alarms())
+    @template.part.alarms(v, alarms)
     <div class="card card-body">
         <dl class="facts">
             @if(account.person().isPresent())<div><dt>${t.text("manage.person")}</dt><dd>${t.name(account.person().get())}</dd></div>@endif
             <div><dt>${t.text("account.state")}</dt><dd>${t.text(account.disabled() ? "account.disabled" : state)}</dd></div>
             <div><dt>${t.text("account.last-login")}</dt><dd>${account.lastLogin().map(t::day).orElse(t.text("account.never"))}</dd></div>
-            <div><dt>${t.text("security.factor")}</dt><dd>${t.text(factor.required() ? "page.on" : "page.off")}</dd></div>
+            @if(factor.isPresent())
+                <div><dt>${t.text("security.factor")}</dt><dd>${t.text(factor.get().required() ? "page.on" : "page.off")}</dd></div>
+            @endif
             <div><dt>${t.text("account.retention")}</dt><dd>${t.span(account.retention())}</dd></div>
             @for(var it : List.of(Map.entry("usage.storage", account.storage()), Map.entry("usage.messages", account.messages()),
                     Map.entry("usage.mailboxes", account.mailboxes())))
@@ -101,7 +103,7 @@
             </div>
             @if(!v.isOwn())
                 <div class="card-footer buttons">
-                    @if(factor.required() && v.may(RemoveSecondFactor.class))
+                    @if(factor.isPresent() && factor.get().required() && v.may(RemoveSecondFactor.class))
                         @template.part.button(v, v.action("/security/remove"), "security.remove")
                     @endif
                     @if(account.disabled())
@@ -112,7 +114,9 @@
                 </div>
             @endif
         `)
-        @template.part.demands(v, demands, account.hasPassword(), "/security/demand?overview=yes")
+        @if(demands.isPresent())
+            @template.part.demands(v, demands.get(), account.hasPassword(), "/security/demand?overview=yes")
+        @endif
         @template.part.manage(v, account)
     @endif
 `)

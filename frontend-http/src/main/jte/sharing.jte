@@ -15,6 +15,9 @@
 
 !{var sentences = new Sentences(t);}
 @template.part.page(v, title = "sharing.title", content = @`
+    @if(!shares.withoutKey().isEmpty())
+        <div class="alert alert-warning">${t.say("sharing.without-key", shares.withoutKey())}</div>
+    @endif
     @template.part.card(v, "sharing.given", content = @`
         <ul class="list-group list-group-flush">
             @if(shares.paused().isPresent() || !shares.pausedShares().isEmpty() || !shares.pausedSenders().isEmpty())

@@ -1,5 +1,6 @@
 package io.culver.standalone.command;
 
+import io.culver.model.Cause;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
@@ -98,7 +99,7 @@ final class PausedAccountsCommand implements Callable<Integer> {
                 out.flush();
             }
         } catch (MailException failure) {
-            if (failure.isTemporary()) {
+            if (failure.isTemporary() && !failure.has(Cause.MISSING_KEY)) {
                 throw failure;
             }
             if (failure.error() != MailError.NO_SUCH_ACCOUNT) {

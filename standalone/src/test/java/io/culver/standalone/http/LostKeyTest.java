@@ -1,5 +1,6 @@
 package io.culver.standalone.http;
 
+import static io.culver.standalone.http.MarkedAccount.NAME;
 import static io.culver.standalone.http.MarkedAccount.NEIGHBOUR;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -89,5 +90,62 @@ class LostKeyTest extends LostKeyContract {
         AccountId ada = server.add(ADA);
         server.must("account resync " + ADA);
         assertErasesLargeMessage(ada);
+    }
+
+    @Test
+    void commandsAndPagesShowWhatIsReadable() throws Exception {
+        AccountId id = addMarked();
+        server.must("account disable " + NAME);
+        server.must("mailbox share %s INBOX --with=%s --rights=lr".formatted(NEIGHBOUR, NAME));
+        String token = server.api.administrator("chief", false, false);
+        server.lose(id, Loss.DELETED);
+
+        String shown = server.must("account show " + NAME);
+        for (String it :
+                List.of(
+                        "id: " + id,
+                        "state: disabled",
+                        "mail: key_missing",
+                        "its key is missing")) {
+            assertTrue(shown.contains(it), shown);
+        }
+        assertEquals(
+                "key_missing",
+                server.api
+                        .call(token, "account show", "account", NAME)
+                        .ok()
+                        .path("mail")
+                        .asString());
+        server.fails("account paused", NAME + " was not checked");
+        assertTrue(
+                server.fails("search status --all", NAME + ": its key is missing")
+                        .contains(NEIGHBOUR + ": index"));
+        assertTrue(
+                server.fails("mailbox shares " + NEIGHBOUR, "what " + NAME + " shares is unknown")
+                        .contains("INBOX: lr for " + NAME));
+
+        var browser = new Browser(server.api);
+        browser.post("/login/token", "token", token);
+        assertTrue(browser.isLoggedIn());
+        for (String it :
+                "/ /accounts /accounts/csv /accounts/undelete /administrators /attention /domains /groups /people /tasks"
+                        .split(" ", -1)) {
+            assertEquals(200, browser.get(it).status(), it);
+        }
+        Browser.assertSays(
+                browser.get("/cluster"), "The store lacks the data key of account " + id);
+        ServedApi.Answer account = browser.get("/account", "account", NAME);
+        assertEquals(200, account.status());
+        Browser.assertSays(
+                account, "The key of the account is missing", MarkedAccount.word("alias"));
+        Browser.assertSays(
+                browser.get("/sharing", "account", NEIGHBOUR), NAME + " cannot be listed");
+        for (String it :
+                "/absence /app-passwords /filters /safety /security /sharing /timeline"
+                        .split(" ", -1)) {
+            assertEquals(200, browser.get(it, "account", NEIGHBOUR).status(), it);
+            Browser.assertSays(
+                    browser.get(it, "account", NAME), "The key of the account is missing");
+        }
     }
 }

@@ -42,6 +42,7 @@ final class AccountPage {
         LoginName name = visit.account();
         ShowAccount.Shown account = visit.run(new ShowAccount(name));
         boolean isReadable = account.storage().isPresent();
+        boolean hasKey = account.mail() != ShowAccount.MailState.KEY_MISSING;
         return visit.show(
                 "account",
                 Map.of(
@@ -50,11 +51,13 @@ final class AccountPage {
                         "servers",
                         visit.run(new ShowServers(name.value())).servers(),
                         "factor",
-                        visit.run(new ShowSecondFactor(name)),
+                        hasKey
+                                ? Optional.of(visit.run(new ShowSecondFactor(name)))
+                                : Optional.empty(),
                         "demands",
-                        SecurityPage.demands(visit),
-                        "logins",
-                        visit.run(new ListLogins(name)),
+                        hasKey ? Optional.of(SecurityPage.demands(visit)) : Optional.empty(),
+                        "alarms",
+                        hasKey ? visit.run(new ListLogins(name)).alarms() : List.of(),
                         "sessions",
                         SafetyPage.sessions(visit),
                         "changes",

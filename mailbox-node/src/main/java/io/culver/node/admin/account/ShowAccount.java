@@ -5,6 +5,7 @@ import io.culver.accounts.store.Intent;
 import io.culver.mailbox.owner.AccountOwner;
 import io.culver.mailbox.owner.AccountOwners;
 import io.culver.model.AccountId;
+import io.culver.model.Cause;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
@@ -49,7 +50,9 @@ public record ShowAccount(
         /** It follows another server, and cannot be read until it is opened. */
         FOLLOWING,
         /** It cannot be changed until it is repaired. */
-        DAMAGED
+        DAMAGED,
+        /** It cannot be read, nor can the person's name, until its key is back. */
+        KEY_MISSING
     }
 
     /**
@@ -196,6 +199,9 @@ public record ShowAccount(
             if (mayBeClosed && e.error() == MailError.NO_SUCH_ACCOUNT) {
                 return new Mail(MailState.OPEN, Optional.empty(), false, false);
             }
+            if (e.has(Cause.MISSING_KEY)) {
+                return new Mail(MailState.KEY_MISSING, Optional.empty(), false, false);
+            }
             e.rethrowUnless(MailError.CORRUPTION);
             return new Mail(MailState.DAMAGED, Optional.empty(), false, false);
         }
@@ -232,6 +238,10 @@ public record ShowAccount(
         }
         if (it.mail() != MailState.OPEN) {
             out.line("mail: %s", TextForms.format(it.mail()));
+        }
+        if (it.mail() == MailState.KEY_MISSING) {
+            out.note(
+                    "its key is missing, so its usage and the person's name are unknown: see 'culver encryption status'");
         }
     }
 

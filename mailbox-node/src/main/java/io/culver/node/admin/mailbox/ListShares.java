@@ -9,6 +9,7 @@ import io.culver.mailbox.domain.Permissions;
 import io.culver.mailbox.standing.AccountPause;
 import io.culver.model.AccountId;
 import io.culver.model.Actor;
+import io.culver.model.Cause;
 import io.culver.model.ListedMailbox;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
@@ -52,6 +53,8 @@ public record ListShares(
      * @param paused how many of all given shares are paused, if any; on the first page
      * @param pausedShares those of {@code given} that are paused
      * @param pausedSenders the same of {@code senders}
+     * @param withoutKey the owners whose mailboxes {@code received} lacks, as their keys are
+     *     missing
      */
     public record Listed(
             List<Share> given,
@@ -61,10 +64,17 @@ public record ListShares(
             List<KeyedRight> keyed,
             Optional<Long> paused,
             List<Share> pausedShares,
-            List<LoginName> pausedSenders) {}
+            List<LoginName> pausedSenders,
+            List<LoginName> withoutKey) {}
 
     /** A mailbox of another account, with the rights that all entries together give. */
-    public record Received(LoginName owner, MailboxName mailbox, RightLetters rights) {}
+    public record Received(LoginName owner, MailboxName mailbox, RightLetters rights) {
+        private static Received of(LoginName owner, ListedMailbox mailbox) {
+            return new Received(owner, mailbox.name(), RightLetters.of(mailbox.rights()));
+        }
+    }
+
+    private record Keyless(LoginName owner) {}
 
     @Override
     public Listed run(Call<MailboxTopic> on) {
@@ -105,7 +115,8 @@ public record ListShares(
                         : List.of(),
                 after.isEmpty() ? Share.paused(pause, _ -> true) : Optional.empty(),
                 Share.pausedAmong(given, pause, on),
-                after.isEmpty() ? pausedSenders(on, own.account(), pause) : List.of());
+                after.isEmpty() ? pausedSenders(on, own.account(), pause) : List.of(),
+                only(Keyless.class, entries).stream().map(Keyless::owner).toList());
     }
 
     private static List<LoginName> pausedSenders(
@@ -133,14 +144,16 @@ public record ListShares(
         String from = after.orElse("");
         owners.forEach((prefix, owner) -> {
             if ((prefix.compareTo(from) > 0 || from.startsWith(prefix)) && !isFull.getAsBoolean()) {
-                listed(on, owner.account(), guest)
-                        .forEach(it ->
-                                add.accept(
-                                        prefix + it.name(),
-                                        new Received(
-                                                owner.login(),
-                                                it.name(),
-                                                RightLetters.of(it.rights()))));
+                Runnable read =
+                        () ->
+                                listed(on, owner.account(), guest)
+                                        .forEach(it ->
+                                                add.accept(
+                                                        prefix + it.name(),
+                                                        Received.of(owner.login(), it)));
+                if (!Cause.MISSING_KEY.passes(read)) {
+                    add.accept(prefix, new Keyless(owner.login()));
+                }
             }
         });
     }
@@ -170,5 +183,8 @@ public record ListShares(
         Share.notePaused(listed.paused(), account, out);
         listed.received()
                 .forEach(it -> out.line("%s: %s from %s", it.mailbox(), it.rights(), it.owner()));
+        listed.withoutKey()
+                .forEach(it ->
+                        out.failure("what " + it + " shares is unknown, as its key is missing"));
     }
 }

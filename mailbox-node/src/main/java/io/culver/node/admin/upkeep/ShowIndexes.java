@@ -1,6 +1,7 @@
 package io.culver.node.admin.upkeep;
 
 import io.culver.model.AccountId;
+import io.culver.model.Cause;
 import io.culver.model.LoginName;
 import io.culver.node.admin.listing.ListAccounts;
 import io.culver.node.admin.upkeep.grpc.SearchUpkeep;
@@ -34,8 +35,12 @@ public record ShowIndexes(
                 Optional<Integer> limit)
         implements Operation<UpkeepTopic, ShowIndexes.Page>, Paged {
 
-    /** In no particular order; the command sorts all. */
-    public record Page(List<Status> accounts, Optional<String> next) {}
+    /**
+     * In no particular order; the command sorts all.
+     *
+     * @param withoutKey the accounts that are left out, as their keys are missing
+     */
+    public record Page(List<Status> accounts, Optional<String> next, List<LoginName> withoutKey) {}
 
     /**
      * The index of one account.
@@ -67,10 +72,14 @@ public record ShowIndexes(
                         .orElseGet(account::stream)
                         .toList();
         List<Status> found = new ArrayList<>();
+        List<LoginName> withoutKey = new ArrayList<>();
         for (LoginName name : names) {
-            chosen.visit(name, _ -> found.add(statusOf(name, on)));
+            if (!Cause.MISSING_KEY.passes(
+                    () -> chosen.visit(name, _ -> found.add(statusOf(name, on))))) {
+                withoutKey.add(name);
+            }
         }
-        return new Page(found, listed.flatMap(ListAccounts.Page::next));
+        return new Page(found, listed.flatMap(ListAccounts.Page::next), withoutKey);
     }
 
     /** The requested page of all accounts, without filters or details. */
@@ -104,6 +113,9 @@ public record ShowIndexes(
                     name(status),
                     status.copy().map(copy -> text(copy, status.changes())).orElse("none"));
         }
+        page.withoutKey()
+                .forEach(it ->
+                        out.failure(it + ": its key is missing: see 'culver encryption status'"));
     }
 
     private void print(Status status, SearchUpkeep.Index index, Output out) {
