@@ -226,7 +226,7 @@ public final class LaterKeys implements AutoCloseable {
             Parallel.forEach(AT_ONCE, page.entries(), it -> check.accept(it.entry()));
             after = page.next();
         } while (after.isPresent());
-        new ClosedByRestore(store).write(closed);
+        new ClosedByRestore(own.registry(), store.accountLog()).write(closed);
         return closed.size();
     }
 

@@ -57,6 +57,7 @@ public record UpkeepTopic(
                 core.mail().owners(),
                 indexes,
                 listing,
-                new ClosedByRestore(core.mail().store()));
+                new ClosedByRestore(
+                        core.accounts().store().registry(), core.mail().store().accountLog()));
     }
 }
