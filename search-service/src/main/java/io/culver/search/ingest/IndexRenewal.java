@@ -6,6 +6,7 @@ import io.culver.model.MailException;
 import io.culver.search.index.Cancellation;
 import io.culver.search.index.CancelledException;
 import io.culver.search.index.OpenIndexes;
+import io.culver.search.index.SkippedDocuments;
 import io.culver.search.limits.SearchLimits;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -24,6 +25,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
+import org.apache.lucene.store.AlreadyClosedException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -108,16 +110,16 @@ public final class IndexRenewal implements AutoCloseable {
     /**
      * Waits until an account's open index has no message that an earlier version has cut, or an
      * attempt at that has failed. An account without such mail waits for no other one. If documents
-     * wait for a worker, they are tried at once.
+     * wait for a worker, it waits for the pass that runs, or begins one at once.
      *
      * @throws CancelledException if the caller cancels first
      * @throws MailException from the feed
      */
     public void awaitText(AccountId account, Cancellation caller) {
-        Renewal failed = renewals.get(account);
-        if (failed != null && failed.lacksWorkers) {
-            CompletableFuture<Boolean> next = failed.passEnd.get();
-            failed.resume();
+        Optional<Renewal> pending = renewal(account);
+        if (pending.isPresent() && awaitsWorker(account)) {
+            CompletableFuture<Boolean> next = pending.get().passEnd.get();
+            pending.get().resume();
             caller.await(next);
         }
         if (!indexes.mayMissText(account)) {
@@ -131,6 +133,15 @@ public final class IndexRenewal implements AutoCloseable {
                 return;
             }
             caller.await(CompletableFuture.anyOf(step, renewal.get().passed));
+        }
+    }
+
+    private boolean awaitsWorker(AccountId account) {
+        try (OpenIndexes.Lease lease = indexes.tryBorrow(account).orElse(null)) {
+            return lease != null
+                    && !lease.index().readSearched(SkippedDocuments::awaitingWorker).isEmpty();
+        } catch (IOException | AlreadyClosedException _) {
+            return false; // the search meets the same failure, and handles it
         }
     }
 
@@ -196,9 +207,6 @@ public final class IndexRenewal implements AutoCloseable {
         /** Whether it waits for its next pass. */
         private final AtomicBoolean isResting = new AtomicBoolean();
 
-        /** Whether the last pass has found no worker. */
-        private volatile boolean lacksWorkers;
-
         private final AtomicBoolean isAwaited = new AtomicBoolean();
         private RenewalPass pass;
         private int failures;
@@ -263,7 +271,6 @@ public final class IndexRenewal implements AutoCloseable {
                 return;
             }
             Duration delay = backoff.after(failures);
-            lacksWorkers = pass.lacksWorkers();
             pass = passes.apply(account);
             isResting.set(true);
             passed.complete(false);

@@ -73,11 +73,6 @@ public final class RenewalPass {
         return renewed;
     }
 
-    /** Whether a document could not be given to a worker. */
-    boolean lacksWorkers() {
-        return !canStartWorkers;
-    }
-
     /** False if a message could not be read completely, and is still outdated. */
     boolean isComplete() {
         return isComplete;

@@ -19,6 +19,7 @@ import io.culver.search.extract.Document;
 import io.culver.search.extract.wire.DocumentText;
 import io.culver.search.extract.wire.SkipReason;
 import io.culver.search.index.Cancellation;
+import io.culver.search.index.CancelledException;
 import io.culver.search.index.CommitStamp;
 import io.culver.search.index.IndexFields;
 import io.culver.search.index.IndexOf06;
@@ -45,6 +46,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
@@ -70,6 +72,8 @@ class IndexRenewalTest {
     private final AtomicInteger parsed = new AtomicInteger();
     private RenewalBudget budget = new RenewalBudget(DataSize.ofMebibytes(8), System::nanoTime);
     private volatile boolean canStartWorkers = true;
+    private volatile CompletableFuture<Boolean> workerStart =
+            CompletableFuture.completedFuture(true);
     private ModSeq seq = ModSeq.ZERO;
     private OpenIndexes indexes;
     private IndexRenewal renewal;
@@ -119,6 +123,7 @@ class IndexRenewalTest {
 
     @AfterEach
     void end() {
+        workerStart.complete(true);
         feed.setStuck(false);
         stop();
         threads.close();
@@ -271,6 +276,25 @@ class IndexRenewalTest {
     }
 
     @Test
+    void aSearchWaitsWhileTheFirstPassStartsAWorker() {
+        canStartWorkers = false;
+        appendDocuments(1);
+        follower.start(ANNE).join();
+        stop();
+        start();
+        canStartWorkers = true;
+        workerStart = new CompletableFuture<>();
+        follower.start(ANNE).join();
+        var impatient = new Cancellation();
+        impatient.cancel();
+
+        assertThrows(CancelledException.class, () -> renewal.awaitText(ANNE, impatient));
+
+        workerStart.complete(true);
+        assertEquals(List.of(1L), body("invoice"));
+    }
+
+    @Test
     void searchesDoNotWaitForTheDocumentOfADamagedMessage() {
         seq = feed.append(ANNE, GREEK);
         canStartWorkers = false;
@@ -379,6 +403,7 @@ class IndexRenewalTest {
 
     private DocumentText read(Document document) {
         if (canStartWorkers) {
+            workerStart.join();
             parsed.incrementAndGet();
             return new DocumentText("invoice", Optional.empty());
         }
