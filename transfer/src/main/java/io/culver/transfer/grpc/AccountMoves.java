@@ -185,8 +185,7 @@ public final class AccountMoves {
                 .setTakesCredentials(later == Later.TAKE_CREDENTIALS)
                 .setRevivesErased(terms.replaces());
         AccountBeginning agreed = agree(beginning, terms, _ -> whole).beginning();
-        try (ArrivalCall<WriteAccountResponse> arrival =
-                new ArrivalCall<>(streams().writeAccount())) {
+        try (var arrival = new UploadCall<>(streams().writeAccount())) {
             var dropped = new DroppedParts();
             whole.sendTo(
                     new MessageCount(progress)
@@ -240,7 +239,7 @@ public final class AccountMoves {
     }
 
     private <E extends Exception> CheckAccountResponse check(Parts<E> parts) throws E {
-        try (ArrivalCall<CheckAccountResponse> call = new ArrivalCall<>(streams().checkAccount())) {
+        try (var call = new UploadCall<>(streams().checkAccount())) {
             parts.sendTo(call::write);
             return call.finish();
         }
@@ -300,8 +299,7 @@ public final class AccountMoves {
                                 .setMayBeOutdated(isHeld),
                         terms,
                         mark -> whole(login, mark));
-        try (ArrivalCall<WriteAccountResponse> arrival =
-                new ArrivalCall<>(there.streams().writeAccount())) {
+        try (var arrival = new UploadCall<>(there.streams().writeAccount())) {
             var rest = ReadAccountRequest.newBuilder().setTakesMark(agreed.mark());
             var dropped = new DroppedParts();
             Consumer<AccountParts> both =

@@ -1,8 +1,6 @@
 package io.culver.transfer.grpc;
 
 import com.google.protobuf.ByteString;
-import io.culver.model.MailError;
-import io.culver.model.MailException;
 import io.culver.model.MailboxName;
 import io.culver.proto.FlagCodec;
 import io.culver.proto.InternalDateCodec;
@@ -13,8 +11,6 @@ import io.culver.proto.mailbox.v1.ImportRequest;
 import io.culver.proto.mailbox.v1.MessagesGrpc;
 import io.culver.transfer.mailfile.FoundMessage;
 import io.grpc.Channel;
-import io.grpc.StatusException;
-import io.grpc.stub.BlockingClientCall;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -46,14 +42,11 @@ final class BatchUploads {
                         .setMessages(batch.size())
                         .setIndex(isIndexed)
                         .build();
-
-        try {
-            return send(
-                    stub.withDeadlineAfter(ServiceCalls.UPLOAD).import_(),
-                    asImport(first, pieces(batch)),
-                    turn);
-        } catch (StatusException e) {
-            throw ServiceCalls.changeFailed(e);
+        List<ImportRequest> requests = asImport(first, pieces(batch));
+        try (var call = new UploadCall<>(stub.withDeadlineAfter(ServiceCalls.UPLOAD).import_())) {
+            requests.forEach(call::write);
+            turn.run();
+            return call.finish();
         }
     }
 
@@ -94,48 +87,5 @@ final class BatchUploads {
         }
         requests.add(request.build());
         return requests;
-    }
-
-    private static AppendResponse send(
-            BlockingClientCall<ImportRequest, AppendResponse> call,
-            List<ImportRequest> requests,
-            Runnable turn)
-            throws StatusException {
-        try {
-            for (ImportRequest request : requests) {
-                if (!call.write(request)) {
-                    call.read(); // the service has refused, and this throws the reason
-                }
-            }
-            await(turn, call);
-            call.halfClose();
-            AppendResponse response = call.read();
-            if (response == null) {
-                throw new MailException(
-                        MailError.OUTCOME_UNKNOWN, "the service ended the call without a response");
-            }
-            finish(call);
-            return response;
-        } catch (InterruptedException e) {
-            throw ServiceCalls.interrupted(call);
-        }
-    }
-
-    /** Reads the status. Otherwise the timer of the deadline keeps the call in memory. */
-    private static void finish(BlockingClientCall<?, ?> call) throws InterruptedException {
-        try {
-            call.read();
-        } catch (StatusException _) {
-            // The response has confirmed that the batch is stored.
-        }
-    }
-
-    private static void await(Runnable turn, BlockingClientCall<?, ?> call) {
-        try {
-            turn.run();
-        } catch (RuntimeException e) {
-            call.cancel("an earlier call failed", e);
-            throw e;
-        }
     }
 }

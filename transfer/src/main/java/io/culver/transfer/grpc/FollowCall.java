@@ -4,7 +4,6 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import com.google.protobuf.ByteString;
 import io.culver.model.AnnotationName;
 import io.culver.model.LoginName;
-import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.MailboxName;
 import io.culver.model.MailboxStatus;
@@ -27,14 +26,10 @@ import io.culver.proto.mailbox.v1.FollowResponse;
 import io.culver.proto.mailbox.v1.FollowingGrpc;
 import io.culver.proto.mailbox.v1.OpenAccountRequest;
 import io.grpc.Channel;
-import io.grpc.StatusException;
-import io.grpc.stub.BlockingClientCall;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 
 /** The call to the mailbox service for one run. Failures are {@link MailException}s. */
 public final class FollowCall implements AutoCloseable {
@@ -43,10 +38,9 @@ public final class FollowCall implements AutoCloseable {
 
     private static final int LISTED_AT_ONCE = 2_000;
 
-    private final BlockingClientCall<FollowRequest, FollowResponse> call;
+    private final UploadCall<FollowRequest, FollowResponse> call;
     private final FollowRequest.Contents.Builder contents = FollowRequest.Contents.newBuilder();
     private int octets;
-    private boolean hasEnded;
 
     /**
      * What the service needs.
@@ -72,7 +66,8 @@ public final class FollowCall implements AutoCloseable {
     }
 
     public FollowCall(Channel channel) {
-        call = FollowingGrpc.newBlockingV2Stub(channel).withOnReadyThreshold(4 * PIECE).follow();
+        var stub = FollowingGrpc.newBlockingV2Stub(channel).withOnReadyThreshold(4 * PIECE);
+        call = new UploadCall<>(stub.follow());
     }
 
     /** Opens an account as it is, and returns its mailboxes. */
@@ -115,7 +110,7 @@ public final class FollowCall implements AutoCloseable {
         account.folders().forEach(it -> beginning.addFolders(encode(it)));
         account.subscriptions().forEach(it -> beginning.addSubscriptions(it.value()));
         write(FollowRequest.newBuilder().setLogin(login.value()).setBeginning(beginning));
-        FollowResponse response = read();
+        FollowResponse response = call.read(ServiceCalls.SILENCE);
         return new Begun(response.getFoldersList(), UidlsCodec.decode(response.getUidls()));
     }
 
@@ -152,7 +147,7 @@ public final class FollowCall implements AutoCloseable {
             it.saved().map(InternalDateCodec::encode).ifPresent(listed::setSaveDate);
         }
         write(FollowRequest.newBuilder().setListing(listing.setLast(true)));
-        return UidSetCodec.decode(read().getWanted());
+        return UidSetCodec.decode(call.read(ServiceCalls.SILENCE).getWanted());
     }
 
     public void send(Uid uid, Octets content) {
@@ -200,9 +195,7 @@ public final class FollowCall implements AutoCloseable {
                         .setInterrupted(isInterrupted);
         uidls.map(UidlsCodec::encode).ifPresent(end::setUidls);
         write(FollowRequest.newBuilder().setEnd(end));
-        call.halfClose();
-        FollowResponse.Result result = read().getResult();
-        hasEnded = true;
+        FollowResponse.Result result = call.finish(ServiceCalls.SILENCE).getResult();
         return new Result(
                 result.getAdded(),
                 result.getOctets(),
@@ -214,37 +207,11 @@ public final class FollowCall implements AutoCloseable {
     }
 
     private void write(FollowRequest.Builder request) {
-        try {
-            if (!call.write(request.build())) {
-                var _ = read(); // the service has refused, and this throws the reason
-            }
-        } catch (StatusException e) {
-            throw ServiceCalls.changeFailed(e);
-        } catch (InterruptedException _) {
-            throw ServiceCalls.interrupted(call);
-        }
-    }
-
-    private FollowResponse read() {
-        try {
-            FollowResponse response = call.read(ServiceCalls.SILENCE.toSeconds(), TimeUnit.SECONDS);
-            if (response != null) {
-                return response;
-            }
-        } catch (StatusException e) {
-            throw ServiceCalls.changeFailed(e);
-        } catch (InterruptedException _) {
-            throw ServiceCalls.interrupted(call);
-        } catch (TimeoutException _) {
-            // as if it had ended the call
-        }
-        throw new MailException(MailError.OUTCOME_UNKNOWN, "the service does not respond");
+        call.write(request.build());
     }
 
     @Override
     public void close() {
-        if (!hasEnded) {
-            call.cancel("the run has failed", null);
-        }
+        call.close();
     }
 }
