@@ -1,16 +1,12 @@
 package io.culver.transfer.mailfile;
 
+import io.culver.runtime.Parallel;
 import java.io.IOException;
-import java.io.InterruptedIOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
-import java.util.Collections;
 import java.util.List;
-import java.util.concurrent.Callable;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
-import java.util.concurrent.atomic.AtomicInteger;
 
 /** Syncs or reads files side by side: a file system serves concurrent syncs by one commit. */
 final class ManyFiles {
@@ -22,28 +18,20 @@ final class ManyFiles {
         void accept(Path file) throws IOException;
     }
 
-    /** Returns when the action has ended for all files. Throws one of its failures. */
+    /** Returns when the action has ended for all files. Its first failure ends the work. */
     static void forEach(List<Path> files, Action action) throws IOException {
-        var next = new AtomicInteger();
-        Callable<Boolean> work =
-                () -> {
-                    for (int i = next.getAndIncrement();
-                            i < files.size();
-                            i = next.getAndIncrement()) {
-                        action.accept(files.get(i));
-                    }
-                    return true;
-                };
         try (ExecutorService pool = Executors.newFixedThreadPool(THREADS)) {
-            int threads = Math.min(THREADS, files.size());
-            for (Future<Boolean> done : pool.invokeAll(Collections.nCopies(threads, work))) {
-                var _ = done.get();
-            }
-        } catch (ExecutionException e) {
-            throw e.getCause() instanceof IOException cause ? cause : new IOException(e.getCause());
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new InterruptedIOException();
+            Parallel.forEach(pool, THREADS, files, file -> runUnchecked(action, file));
+        } catch (UncheckedIOException failure) {
+            throw failure.getCause();
+        }
+    }
+
+    private static void runUnchecked(Action action, Path file) {
+        try {
+            action.accept(file);
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
         }
     }
 }

@@ -5,6 +5,7 @@ import io.culver.file.Presence;
 import io.culver.model.AccountId;
 import io.culver.model.LoginName;
 import io.culver.model.MailException;
+import io.culver.runtime.Parallel;
 import io.culver.transfer.InvalidInputException;
 import io.culver.transfer.grpc.ServiceConnection;
 import java.io.IOException;
@@ -17,10 +18,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.function.Predicate;
 import org.apache.commons.io.file.PathUtils;
 import org.slf4j.Logger;
@@ -99,22 +99,13 @@ public final class Migrations {
 
     /** Runs a step for each element, and returns whether all have succeeded. */
     static <T> boolean inParallel(Collection<T> all, int atOnce, Predicate<T> step) {
+        List<Callable<Boolean>> steps = new ArrayList<>();
+        all.forEach(it -> steps.add(() -> step.test(it)));
         try (ExecutorService threads =
                 Executors.newFixedThreadPool(atOnce, Thread.ofVirtual().factory())) {
-            List<Future<Boolean>> results = new ArrayList<>();
-            all.forEach(it -> results.add(threads.submit(() -> step.test(it))));
-            boolean isComplete = true;
-            try {
-                for (Future<Boolean> result : results) {
-                    isComplete &= result.get();
-                }
-            } catch (InterruptedException e) {
-                threads.shutdownNow(); // closing would wait for all of them
-                throw e;
-            }
-            return isComplete;
-        } catch (ExecutionException e) {
-            throw new IllegalStateException("import failed", e);
+            // Unlike Parallel.map, invokeAll passes an interrupt on to the steps.
+            List<Boolean> results = threads.invokeAll(steps).stream().map(Parallel::await).toList();
+            return !results.contains(false);
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             return false;
