@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
+import io.culver.runtime.Parallel;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -137,6 +139,7 @@ class ThreadsTest {
                 || (owner.getPackageName().equals("java.util.stream") && name.equals("parallel"))
                 || (owner.isAssignableTo(ForkJoinTask.class) && name.matches("fork|invokeAll"))
                 || (owner.isAssignableTo(Timer.class) && name.startsWith("schedule"))
+                || (owner.isEquivalentTo(Parallel.class) && name.equals("later"))
                 || name.equals("parallelStream");
     }
 
@@ -180,6 +183,10 @@ class ThreadsTest {
 
         default void schedule(ScheduledExecutorService threads, Runnable work) {
             var _ = threads.schedule(work, 1, TimeUnit.SECONDS);
+        }
+
+        default void later(ScheduledExecutorService timer, Runnable work) {
+            Parallel.later(timer, Duration.ZERO, work);
         }
 
         default void async(Runnable work) {

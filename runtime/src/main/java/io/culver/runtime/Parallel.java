@@ -14,6 +14,8 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -25,8 +27,8 @@ import org.slf4j.MDC;
 
 /**
  * Runs work on other threads, in the {@link RequestContext} of its caller: with the caller's write
- * permit, and on the budget of the caller's user. Only {@link #detach} leaves the context behind.
- * No other scoped value is passed on. ADR 0099
+ * permit, and on the budget of the caller's user. Only {@link #detach} and {@link #later} leave the
+ * context behind. No other scoped value is passed on. ADR 0099
  */
 public final class Parallel {
     /** A virtual thread for each task, with the log facts of the thread that starts it. */
@@ -110,6 +112,20 @@ public final class Parallel {
      */
     public static void detach(String reason, Executor threads, Runnable work) {
         threads.execute(() -> WritePermit.NONE.run(work));
+    }
+
+    /**
+     * Has a timer run work after a delay, without the caller's context. Returns false, and drops
+     * the work, if the timer was shut down because its service is stopping.
+     */
+    @CanIgnoreReturnValue
+    public static boolean later(ScheduledExecutorService timer, Duration delay, Runnable work) {
+        try {
+            var _ = timer.schedule(work, delay.toNanos(), TimeUnit.NANOSECONDS);
+            return true;
+        } catch (RejectedExecutionException _) {
+            return false;
+        }
     }
 
     /**

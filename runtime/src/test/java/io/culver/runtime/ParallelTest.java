@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.Executors;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -158,6 +159,20 @@ class ParallelTest {
             var facts = upTo(2).stream().gather(Parallel.mapping(2, _ -> MDC.get("session")));
             assertEquals(List.of("s1", "s1"), facts.toList());
         }
+    }
+
+    @Test
+    void aTimerRunsWorkUntilItIsShutDown() {
+        var runs = new Semaphore(0);
+        try (var timer = Executors.newSingleThreadScheduledExecutor()) {
+            assertTrue(Parallel.later(timer, Duration.ofMillis(1), runs::release));
+            runs.acquireUninterruptibly();
+
+            timer.shutdown();
+
+            assertFalse(Parallel.later(timer, Duration.ZERO, runs::release));
+        }
+        assertEquals(0, runs.availablePermits());
     }
 
     @Test

@@ -13,6 +13,7 @@ import io.culver.model.login.SessionFilter;
 import io.culver.proto.log.ChangeLine;
 import io.culver.proto.mailbox.v1.SessionQuery;
 import io.culver.proto.routing.Nodes;
+import io.culver.runtime.Parallel;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -26,7 +27,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Future;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -216,11 +216,7 @@ final class ChangeSubscriptions implements AutoCloseable, ChangeStream.Listener 
     }
 
     private void placeSoon() {
-        try {
-            timer.execute(this::placeAll);
-        } catch (RejectedExecutionException _) {
-            // The front end is shutting down.
-        }
+        Parallel.later(timer, Duration.ZERO, this::placeAll);
     }
 
     @Override

@@ -15,6 +15,7 @@ import io.culver.proto.mailbox.v1.RenewResponse;
 import io.culver.proto.mailbox.v1.SessionPage;
 import io.culver.proto.mailbox.v1.SessionQuery;
 import io.culver.proto.routing.Nodes;
+import io.culver.runtime.Parallel;
 import io.grpc.Channel;
 import io.grpc.stub.StreamObserver;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -28,9 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentNavigableMap;
 import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
@@ -84,11 +83,8 @@ final class GrantedLogins {
     }
 
     private void followNodesSoon() {
-        try {
-            timer.execute(() -> open.values().forEach(it -> it.routedTo(nodeOf(it))));
-        } catch (RejectedExecutionException _) {
-            // The front end is shutting down.
-        }
+        Parallel.later(
+                timer, Duration.ZERO, () -> open.values().forEach(it -> it.routedTo(nodeOf(it))));
     }
 
     private String nodeOf(GrantedLogin login) {
@@ -179,11 +175,7 @@ final class GrantedLogins {
     }
 
     private void renewLater() {
-        try {
-            var _ = timer.schedule(this::renewDue, interval.toMillis(), TimeUnit.MILLISECONDS);
-        } catch (RejectedExecutionException _) {
-            // The front end is shutting down.
-        }
+        Parallel.later(timer, interval, this::renewDue);
     }
 
     /** Logins of one node, for one call. */

@@ -4,14 +4,14 @@ import io.culver.proto.mailbox.v1.DialogueRulesApplied;
 import io.culver.proto.mailbox.v1.DialoguesGrpc;
 import io.culver.proto.mailbox.v1.KnownDialogueRules;
 import io.culver.proto.routing.Nodes;
+import io.culver.runtime.Parallel;
 import io.grpc.Context;
 import io.grpc.stub.StreamObserver;
+import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Adds the rules of all mailbox nodes to those of this process, over one stream from each. The
@@ -49,11 +49,7 @@ public final class RuleStreams implements AutoCloseable {
     }
 
     private void later(Runnable task, int seconds) {
-        try {
-            var _ = thread.schedule(task, seconds, TimeUnit.SECONDS);
-        } catch (RejectedExecutionException _) {
-            // This process is shutting down.
-        }
+        Parallel.later(thread, Duration.ofSeconds(seconds), task);
     }
 
     private void openMissing() {

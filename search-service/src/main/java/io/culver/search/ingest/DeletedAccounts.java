@@ -2,15 +2,14 @@ package io.culver.search.ingest;
 
 import io.culver.model.AccountId;
 import io.culver.model.MailException;
+import io.culver.runtime.Parallel;
 import io.culver.search.index.OpenIndexes;
 import io.culver.search.limits.SearchLimits;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
@@ -54,16 +53,8 @@ public final class DeletedAccounts {
     }
 
     private void schedule(Duration delay, int failures) {
-        try {
-            // The check blocks, and must not hold up the timer, which cancels queries.
-            var _ =
-                    timer.schedule(
-                            () -> Thread.startVirtualThread(() -> check(failures)),
-                            delay.toMillis(),
-                            TimeUnit.MILLISECONDS);
-        } catch (RejectedExecutionException _) {
-            // The service is stopping.
-        }
+        // The check blocks, and must not hold up the timer, which cancels queries.
+        Parallel.later(timer, delay, () -> Thread.startVirtualThread(() -> check(failures)));
     }
 
     private void check(int failures) {

@@ -5,15 +5,14 @@ import io.culver.model.Cause;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.ModSeq;
+import io.culver.runtime.Parallel;
 import io.culver.search.index.Cancellation;
 import io.culver.search.index.CancelledException;
 import io.culver.search.limits.SearchLimits;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
@@ -127,9 +126,7 @@ public final class EagerFollower {
                         followLater(account, noticesNow, delay, failures);
                     }
                 };
-        try {
-            var _ = timer.schedule(check, delay.toMillis(), TimeUnit.MILLISECONDS);
-        } catch (RejectedExecutionException _) {
+        if (!Parallel.later(timer, delay, check)) {
             due.remove(account); // the service is stopping
         }
     }

@@ -3,6 +3,7 @@ package io.culver.search.ingest;
 import io.culver.model.AccountId;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
+import io.culver.runtime.Parallel;
 import io.culver.search.index.Cancellation;
 import io.culver.search.index.CancelledException;
 import io.culver.search.index.OpenIndexes;
@@ -286,9 +287,7 @@ public final class IndexRenewal implements AutoCloseable {
         }
 
         private void retryAfter(Duration delay) {
-            try {
-                var _ = timer.schedule(this::resume, delay.toMillis(), TimeUnit.MILLISECONDS);
-            } catch (RejectedExecutionException _) {
+            if (!Parallel.later(timer, delay, this::resume)) {
                 end(); // the service is stopping
             }
         }

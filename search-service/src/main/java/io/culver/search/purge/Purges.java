@@ -2,6 +2,7 @@ package io.culver.search.purge;
 
 import io.culver.model.AccountId;
 import io.culver.model.ModSeq;
+import io.culver.runtime.Parallel;
 import io.culver.search.index.Cancellation;
 import io.culver.search.limits.SearchLimits;
 import io.micrometer.core.instrument.Counter;
@@ -14,9 +15,7 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -58,7 +57,7 @@ public final class Purges implements AutoCloseable {
     /** Begins the checks in the background. */
     public void start() {
         encryptSoon();
-        schedule(Duration.ZERO, this::checkAll);
+        Parallel.later(thread, Duration.ZERO, this::checkAll);
     }
 
     /** The number of plain indexes on this disk. */
@@ -75,7 +74,8 @@ public final class Purges implements AutoCloseable {
 
     /** In batches, as {@link #check}. The next call of {@link #encryptSoon} retries. */
     private void encrypt(Callable<List<AccountId>> due) {
-        schedule(
+        Parallel.later(
+                thread,
                 Duration.ZERO,
                 () -> {
                     List<AccountId> rest = List.of();
@@ -107,7 +107,7 @@ public final class Purges implements AutoCloseable {
     /** Purges an account that is routed to this node in the background, unless too many wait. */
     public void request(AccountId account) {
         if (requested.size() < SearchLimits.DUE_ACCOUNTS && requested.add(account)) {
-            schedule(Duration.ZERO, () -> checkRequested(account));
+            Parallel.later(thread, Duration.ZERO, () -> checkRequested(account));
         }
     }
 
@@ -124,7 +124,7 @@ public final class Purges implements AutoCloseable {
             log.atWarn()
                     .setCause(e)
                     .log("Search indexes could not be listed for purging; this is retried");
-            schedule(SearchLimits.PURGE_RETRY, this::checkAll);
+            Parallel.later(thread, SearchLimits.PURGE_RETRY, this::checkAll);
         }
     }
 
@@ -134,11 +134,11 @@ public final class Purges implements AutoCloseable {
         if (count == 0) {
             checks.increment();
             plain.forget();
-            schedule(SearchLimits.PURGE_CHECK, this::checkAll);
+            Parallel.later(thread, SearchLimits.PURGE_CHECK, this::checkAll);
         } else if (tryChecking(rest.subList(0, count), false)) {
-            schedule(Duration.ZERO, () -> check(rest.subList(count, rest.size())));
+            Parallel.later(thread, Duration.ZERO, () -> check(rest.subList(count, rest.size())));
         } else {
-            schedule(SearchLimits.PURGE_RETRY, () -> check(rest));
+            Parallel.later(thread, SearchLimits.PURGE_RETRY, () -> check(rest));
         }
     }
 
@@ -173,14 +173,6 @@ public final class Purges implements AutoCloseable {
                         .log(
                                 "Search index may still have text of swept mail; the next check retries");
             }
-        }
-    }
-
-    private void schedule(Duration delay, Runnable work) {
-        try {
-            var _ = thread.schedule(work, delay.toMillis(), TimeUnit.MILLISECONDS);
-        } catch (RejectedExecutionException _) {
-            // The service is stopping.
         }
     }
 

@@ -1,5 +1,6 @@
 package io.culver.storage.embedded;
 
+import io.culver.runtime.Parallel;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.Map;
@@ -8,7 +9,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
@@ -91,13 +91,7 @@ final class DiskCleaner {
     void checkSoon() {
         if (isCheckDue.compareAndSet(false, true)) {
             long delay = Math.max(LEAST_PAUSE.toNanos(), nextPass - System.nanoTime());
-            try {
-                var _ =
-                        thread.schedule(
-                                () -> guard.ifOpen(this::check), delay, TimeUnit.NANOSECONDS);
-            } catch (RejectedExecutionException _) {
-                // The store is closing.
-            }
+            Parallel.later(thread, Duration.ofNanos(delay), () -> guard.ifOpen(this::check));
         }
     }
 

@@ -2,6 +2,7 @@ package io.culver.storage.embedded;
 
 import io.culver.file.FailedWrites;
 import io.culver.file.PrivateFiles;
+import io.culver.runtime.Parallel;
 import io.culver.storage.UnusableStoreException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -10,9 +11,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
@@ -107,12 +106,7 @@ final class Reopening implements WriteQueue.Writer, AutoCloseable {
     }
 
     private void schedule() {
-        try {
-            long delay = nextAttempt - System.nanoTime();
-            var _ = thread.schedule(this::run, delay, TimeUnit.NANOSECONDS);
-        } catch (RejectedExecutionException _) {
-            // The store is closing.
-        }
+        Parallel.later(thread, Duration.ofNanos(nextAttempt - System.nanoTime()), this::run);
     }
 
     private void run() {
