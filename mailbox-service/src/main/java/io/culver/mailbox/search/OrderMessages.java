@@ -70,7 +70,7 @@ public final class OrderMessages {
             SortOrder order,
             Progress progress) {
         SearchMessages.Found found = search.search(use, mailbox, criteria);
-        try (Turn turn = turns.begin(use.account())) {
+        try (Turn turn = turns.begin(use.account(), found.result().uids().size())) {
             return new Sorted(
                     new SortResult(
                             sortedUids(use.account(), found, order, turn, progress),
@@ -110,7 +110,7 @@ public final class OrderMessages {
             ThreadAlgorithm algorithm,
             Progress progress) {
         SearchMessages.Found found = search.search(use, mailbox, criteria);
-        try (Turn turn = turns.begin(use.account())) {
+        try (Turn turn = turns.begin(use.account(), found.result().uids().size())) {
             List<Candidate> candidates =
                     candidates(use.account(), found, NeededKeys.ALL, turn, progress);
             long references =

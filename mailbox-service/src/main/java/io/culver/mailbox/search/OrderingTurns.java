@@ -15,15 +15,18 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Bounds the heap and the cores that SORT and THREAD take. An account has one command at a time.
- * Reading keys and computing have separate turns, so a slow store delays nobody who only computes.
- * Both have turns for medium and for large commands, and small ones need none.
+ * Bounds the heap and the cores that SORT and THREAD take. An account has one small command and one
+ * larger one at a time. Reading keys and computing have separate turns, so a slow store delays
+ * nobody who only computes. Both have turns for medium and for large commands, and small ones need
+ * none.
  *
  * <p>Turns are taken in the order of the fields, so commands cannot block each other for ever.
  */
 final class OrderingTurns {
-    /** Has an account for as long as a command refers to its semaphore. */
-    private final Cache<AccountId, Semaphore> accounts =
+    private record Lane(AccountId account, boolean isSmall) {}
+
+    /** Has a lane for as long as a command refers to its semaphore. */
+    private final Cache<Lane, Semaphore> accounts =
             Caffeine.newBuilder().weakValues().executor(Runnable::run).build();
 
     private final Semaphore mediumReads = new Semaphore(OrderingLimits.MEDIUM_READS, true);
@@ -42,10 +45,11 @@ final class OrderingTurns {
         this.patience = patience;
     }
 
-    /** Waits until no other command of the account has a turn. */
-    Turn begin(AccountId account) {
+    /** Waits until no other command of the account and of this size has a turn. */
+    Turn begin(AccountId account, long messages) {
+        var lane = new Lane(account, messages <= OrderingLimits.SMALL_MESSAGES);
         var turn = new Turn();
-        turn.take(accounts.get(account, _ -> new Semaphore(1, true)));
+        turn.take(accounts.get(lane, _ -> new Semaphore(1, true)));
         return turn;
     }
 

@@ -71,7 +71,8 @@ public final class QueryEmails implements EmailViews.Turns {
 
     @Override
     public <T> T inTurn(EmailView view, Supplier<T> work) {
-        try (OrderingTurns.Turn turn = turns.begin(view.use().account())) {
+        try (OrderingTurns.Turn turn =
+                turns.begin(view.use().account(), view.account().messageCount())) {
             turn.compute(view.account().messageCount());
             return work.get();
         }
@@ -143,7 +144,8 @@ public final class QueryEmails implements EmailViews.Turns {
     private long[] run(EmailView view, EmailQuery query) {
         var matching = new EmailMatching(view, query.filter());
         matching.lookUpTexts(texts);
-        try (OrderingTurns.Turn turn = turns.begin(view.use().account())) {
+        try (OrderingTurns.Turn turn =
+                turns.begin(view.use().account(), view.account().messageCount())) {
             Map<EmailId, MessageKeys> read = keys(view, matching.mailboxes(), query, turn);
             matching.lookUpAttachments(attachments);
             turn.compute(view.account().messageCount());

@@ -23,7 +23,7 @@ class OrderingTurnsTest {
     private final OrderingTurns turns = new OrderingTurns(DataSize.ofMebibytes(64), Duration.ZERO);
 
     private Turn begin() {
-        return turns.begin(new AccountId(UUID.randomUUID()));
+        return turns.begin(new AccountId(UUID.randomUUID()), 1);
     }
 
     private List<Turn> begin(int commands, Consumer<Turn> step) {
@@ -37,13 +37,16 @@ class OrderingTurnsTest {
     }
 
     @Test
-    void anAccountHasOneCommandAtATime() {
+    void anAccountHasOneSmallCommandAndOneLargerOneAtATime() {
         var account = new AccountId(UUID.randomUUID());
-        try (Turn _ = turns.begin(account)) {
-            assertWaits(() -> turns.begin(account));
+        try (Turn _ = turns.begin(account, 1_001)) {
+            assertWaits(() -> turns.begin(account, 1_001));
             begin().close();
+            try (Turn _ = turns.begin(account, 1_000)) {
+                assertWaits(() -> turns.begin(account, 1));
+            }
         }
-        turns.begin(account).close();
+        turns.begin(account, 1_001).close();
     }
 
     @Test
