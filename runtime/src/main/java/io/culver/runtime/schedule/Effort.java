@@ -30,15 +30,7 @@ public final class Effort implements RequestContext.Scheduled {
     static final Duration GAP = Duration.ofMillis(1);
 
     /** Longer gaps may hide computing all the same, so this many of them end a slice, too. */
-    static final int GAPS = 8;
-
-    /** A request that has computed for less than this goes before older ones. */
-    static final Duration YOUNG = Duration.ofMillis(20);
-
-    private static final Duration HEAD_START = Duration.ofMillis(250);
-
-    /** If this many long requests of an account wait, its next ones get no free first slice. */
-    static final int CROWD = 16;
+    static final int GAPS = 4;
 
     /** How many comparisons a sort makes before it gives way. */
     private static final int COMPARISONS = 1024;
@@ -59,6 +51,7 @@ public final class Effort implements RequestContext.Scheduled {
     private long lastCall;
     private long slice;
     private int gaps;
+    private long slices;
     private long total;
 
     Effort(Scheduler scheduler, Object user, BooleanSupplier isClientGone) {
@@ -95,6 +88,7 @@ public final class Effort implements RequestContext.Scheduled {
     public Effort fork() {
         var forked = new Effort(scheduler, user, isClientGone);
         forked.readBound = readBound;
+        forked.slices = slices;
         forked.total = total;
         return forked;
     }
@@ -105,6 +99,7 @@ public final class Effort implements RequestContext.Scheduled {
                 .ifPresent(effort -> {
                     effort.leaveShare();
                     effort.user = user;
+                    effort.share = effort.scheduler.join(user);
                 });
     }
 
@@ -171,23 +166,23 @@ public final class Effort implements RequestContext.Scheduled {
     public void count() {
         long gap = scheduler.now() - lastCall;
         lastCall += gap;
-        boolean isDue;
         if (!hasBegun) {
             hasBegun = true;
-            isDue = scheduler.find(user).filter(it -> it.waitingForCore.get() >= CROWD).isPresent();
-        } else if (gap > GAP.toNanos()) {
-            isDue = isLong() || ++gaps >= GAPS;
-        } else {
+            // The first slices of a whole crowd would otherwise all be ahead of cheap commands.
+            if (share != null && share.isCrowded()) {
+                scheduler.giveWay(share, slices);
+            }
+        } else if (gap <= GAP.toNanos()) {
             slice += gap;
-            isDue = slice >= SLICE.toNanos();
-        }
-        if (isDue) {
+            if (slice >= SLICE.toNanos()) {
+                endSlice();
+            }
+        } else if (isLong() || ++gaps >= GAPS) {
             endSlice();
         }
     }
 
     private void endSlice() {
-        scheduler.progress.increment();
         share().charge(slice);
         total += slice;
         slice = 0;
@@ -195,16 +190,7 @@ public final class Effort implements RequestContext.Scheduled {
         if (readBound != null) {
             requireWanted(readBound);
         }
-        if (scheduler.isCoreWanted.getAsBoolean()) {
-            Step.elsewhere(RequestContext.returningTrue(this::awaitCore));
-        }
-    }
-
-    private void awaitCore() {
-        int counted = isLong() ? 1 : 0;
-        share().waitingForCore.addAndGet(counted);
-        scheduler.awaitCore(share().debt() + (total < YOUNG.toNanos() ? 0 : HEAD_START.toNanos()));
-        share().waitingForCore.addAndGet(-counted);
+        scheduler.giveWay(share(), ++slices);
     }
 
     private void requireWanted(Duration most) {

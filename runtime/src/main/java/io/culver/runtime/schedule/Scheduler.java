@@ -1,5 +1,7 @@
 package io.culver.runtime.schedule;
 
+import com.sun.management.OperatingSystemMXBean;
+import io.culver.runtime.RequestContext;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.Map;
@@ -8,6 +10,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import jdk.management.VirtualThreadSchedulerMXBean;
 
@@ -27,38 +30,49 @@ public final class Scheduler {
     /** A request that has found no turn in this time continues without. */
     private static final Duration PATIENCE = Duration.ofSeconds(5);
 
+    /** Each slice ages a request by this much. The younger one is, the sooner it continues. */
+    static final Duration AGE_OF_SLICE = Duration.ofMillis(100);
+
     public static final VirtualThreadSchedulerMXBean CARRIERS =
             ManagementFactory.getPlatformMXBean(VirtualThreadSchedulerMXBean.class);
 
-    /** Platform threads never pause: the system shares the cores among them. */
+    private static final OperatingSystemMXBean SYSTEM =
+            ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
+
     public static final Scheduler OF_THIS_PROCESS =
             new Scheduler(
                     Runtime.getRuntime().availableProcessors(),
                     System::nanoTime,
-                    () ->
-                            Thread.currentThread().isVirtual()
-                                    && CARRIERS.getQueuedVirtualThreadCount() > 0,
-                    () -> LockSupport.parkNanos(LEAST_PAUSE.toNanos()));
+                    SYSTEM::getProcessCpuTime,
+                    () -> CARRIERS.getQueuedVirtualThreadCount() > 0,
+                    LockSupport::parkNanos);
 
     final int cores;
+    final Turns turns;
     final LongAdder progress = new LongAdder();
-    final BooleanSupplier isCoreWanted;
     private final LongSupplier clock;
-    private final Runnable requeue;
-    private final Turns turns;
+    private final BooleanSupplier isCoreWanted;
+    private final LongConsumer pause;
+    private final OtherProcesses others;
     private final LongAdder delayed = new LongAdder();
     private final Map<Object, Share> shares = new ConcurrentHashMap<>();
 
     /**
-     * @param isCoreWanted whether a thread waits for a core that the calling thread could free
-     * @param requeue lets the threads run that wait for a core
+     * @param isCoreWanted whether a thread of this process waits for a core
+     * @param pause frees the core for some nanoseconds, and then queues behind such threads
      */
-    Scheduler(int cores, LongSupplier clock, BooleanSupplier isCoreWanted, Runnable requeue) {
+    Scheduler(
+            int cores,
+            LongSupplier clock,
+            LongSupplier processorTime,
+            BooleanSupplier isCoreWanted,
+            LongConsumer pause) {
         this.cores = cores;
         this.clock = clock;
         this.isCoreWanted = isCoreWanted;
-        this.requeue = requeue;
+        this.pause = pause;
         this.turns = new Turns(cores);
+        this.others = new OtherProcesses(cores, processorTime, now());
     }
 
     /** Counts up whenever a request begins, or offers to give way. */
@@ -75,11 +89,27 @@ public final class Scheduler {
         return clock.getAsLong();
     }
 
-    /** Frees the calling thread's core, and returns when it has one again. */
-    void awaitCore(long lag) {
+    /** Lets work go first that waits for a core, for a request that has had this many slices. */
+    void giveWay(Share share, long slices) {
+        progress.increment();
+        long age = Math.min(slices * AGE_OF_SLICE.toNanos(), Share.LONGEST_DEBT.toNanos());
+        // No queue reaches into other processes, so only a pause can leave them a core.
+        boolean holdsBack = others.areWaiting(now(), turns.waiting() > 0) && share.isCrowded();
+        long heldBack = holdsBack ? Math.min(share.debt(), age) : 0;
+        // A platform thread may serve the network, and the system interrupts it anyway.
+        if (Thread.currentThread().isVirtual() && (heldBack > 0 || isCoreWanted.getAsBoolean())) {
+            long lag = share.debt() + age / 4;
+            Step.elsewhere(RequestContext.returningTrue(() -> awaitCore(heldBack, lag)));
+        }
+    }
+
+    private void awaitCore(long heldBack, long lag) {
         long since = now();
-        boolean hasTurn = turns.take(since, since + lag, PATIENCE.toNanos());
-        requeue.run();
+        if (heldBack > 0) {
+            pause.accept(heldBack);
+        }
+        boolean hasTurn = turns.take(now(), since + lag, PATIENCE.toNanos());
+        pause.accept(LEAST_PAUSE.toNanos());
         if (hasTurn) {
             turns.release();
         }
@@ -92,13 +122,14 @@ public final class Scheduler {
                 user,
                 (_, known) -> {
                     Share share = known == null ? new Share(cores, clock) : known;
-                    share.users++;
+                    share.requests.incrementAndGet();
                     return share;
                 });
     }
 
     void leave(Object user) {
-        shares.computeIfPresent(user, (_, share) -> --share.users == 0 ? null : share);
+        shares.computeIfPresent(
+                user, (_, share) -> share.requests.decrementAndGet() == 0 ? null : share);
     }
 
     Optional<Share> find(Object user) {

@@ -6,21 +6,24 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
 
 /**
- * What one account may take of a process. Its caps always hold. Its budget never pauses it: a debt
- * only dates its long work later in the queues for cores and slots. Thread-safe.
+ * What one account may take of a process. Its caps always hold. A debt in its budget matters only
+ * while other work waits: its long work then goes later. Thread-safe.
  */
 final class Share {
     /** An account earns this part of the cores' time. */
     private static final int ONE_IN = 8;
 
     /** The computing that an account can do before it is in debt. */
-    static final Duration BURST = Duration.ofMillis(100);
+    static final Duration BURST = Duration.ofMillis(20);
 
     /** Debt is forgiven beyond what is paid in this time: most was for cores that nobody wanted. */
     static final Duration LONGEST_DEBT = Duration.ofSeconds(1);
 
     /** The queries that an account may have at search nodes. */
     static final int QUERIES = 4;
+
+    /** This many requests at once are more than the devices of one person send. */
+    static final int CROWD = 32;
 
     /** Each step of the account needs one of these, which are half of a node's slots. */
     final Turns slots;
@@ -30,11 +33,8 @@ final class Share {
 
     final Turns queries = new Turns(QUERIES);
 
-    /** How many of its long requests wait for a core. */
-    final AtomicInteger waitingForCore = new AtomicInteger();
-
-    /** How many threads use the share. Guarded by the scheduler's map. */
-    int users;
+    /** How many requests use the share, whether they compute or wait. */
+    final AtomicInteger requests = new AtomicInteger();
 
     private final TokenBucket budget;
 
@@ -53,6 +53,11 @@ final class Share {
         if (debt() < LONGEST_DEBT.toNanos()) {
             budget.take((double) nanosOfComputing);
         }
+    }
+
+    /** Whether the account has a crowd of requests, and they compute more than it earns. */
+    boolean isCrowded() {
+        return requests.get() >= CROWD && debt() > 0;
     }
 
     /** How many of the account's calls wait for one of its caps. */

@@ -1,10 +1,11 @@
 package io.culver.runtime.schedule;
 
+import io.culver.runtime.Waits;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.NavigableSet;
 import java.util.TreeSet;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 
 /**
  * A number of turns, and the queue for them. A waiter's position is a time, and the earliest goes
@@ -55,11 +56,7 @@ final class Turns {
             waiter = new Waiter(position, arrivals++, now, new CountDownLatch(1));
             queue.add(waiter);
         }
-        try {
-            var _ = waiter.turn.await(patience, TimeUnit.NANOSECONDS);
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-        }
+        Waits.within(Duration.ofNanos(patience), waiter.turn::await);
         synchronized (this) {
             return !queue.remove(waiter);
         }

@@ -28,7 +28,8 @@ class EffortTest {
     private final AtomicInteger pauses = new AtomicInteger();
     private volatile boolean isCoreWanted = true;
     private volatile boolean isGone;
-    private final Scheduler scheduler = new Scheduler(2, now::get, () -> isCoreWanted, this::pause);
+    private final Scheduler scheduler =
+            new Scheduler(2, now::get, now::get, () -> isCoreWanted, _ -> pause());
 
     private void pause() {
         pauses.incrementAndGet();
@@ -36,7 +37,8 @@ class EffortTest {
     }
 
     private void request(AccountId user, Runnable work) {
-        new Effort(scheduler, user, () -> isGone).run(work);
+        var effort = new Effort(scheduler, user, () -> isGone);
+        Parallel.forEach(1, List.of(work), effort::run);
     }
 
     private void read(Duration most, Runnable work) {
@@ -124,7 +126,7 @@ class EffortTest {
                     compute(Share.BURST);
                     assertEquals(Duration.ZERO, debt());
                     compute(Share.BURST);
-                    assertEquals(200, (double) debt().toMillis(), 10);
+                    assertEquals(40, (double) debt().toMillis(), 10);
                     compute(SECOND.multipliedBy(10));
                     now.addAndGet(Share.LONGEST_DEBT.plusMillis(10).toNanos());
                     assertEquals(Duration.ZERO, debt());
@@ -165,10 +167,17 @@ class EffortTest {
 
     @Test
     void aReadEndsWhenItsThreadIsInterrupted() {
-        Thread.currentThread().interrupt();
+        assertEndsAsUnavailable(() -> {
+            Thread.currentThread().interrupt();
+            compute(SECOND);
+        });
+    }
 
-        assertEndsAsUnavailable(() -> compute(SECOND));
-        assertTrue(Thread.interrupted());
+    @Test
+    void aThreadOfTheNetworkNeverPauses() {
+        new Effort(scheduler, ADA, () -> false).run(() -> compute(SECOND));
+
+        assertEquals(0, pauses.get());
     }
 
     private void assertEndsAsUnavailable(Runnable work) {

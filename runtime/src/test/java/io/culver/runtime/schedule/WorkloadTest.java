@@ -30,7 +30,7 @@ class WorkloadTest {
     private static final AccountId BUSY = anybody();
 
     private final AtomicLong now = new AtomicLong();
-    private final Scheduler scheduler = new Scheduler(2, now::get, () -> false, () -> {});
+    private final Scheduler scheduler = new Scheduler(2, now::get, now::get, () -> false, _ -> {});
     private final Workload node = new Workload(scheduler);
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private final Semaphore gate = new Semaphore(0);
