@@ -221,7 +221,7 @@ final class FrameDecoder extends ByteToMessageDecoder {
         }
         obstacle = Obstacle.NONE;
         Optional<Status> error =
-                needsRoom && !longCommands.admit(length)
+                needsRoom && !longCommands.admit(command, length)
                         ? Optional.of(
                                 new Status(
                                         Status.Kind.NO,
@@ -241,10 +241,9 @@ final class FrameDecoder extends ByteToMessageDecoder {
 
     private boolean beginsLongCommand(int length) {
         return !limits.isBeforeLogin()
-                && limits.isExceeded(command, length)
+                && command.octets() + length > limits.line()
                 && !command.isRejected()
-                && command.message() == null
-                && grammar.dialect().equals(Dialect.IMAP);
+                && command.message() == null;
     }
 
     private FrameOctets readLine(ByteBuf in, int count, ChannelHandlerContext context) {
@@ -271,7 +270,7 @@ final class FrameDecoder extends ByteToMessageDecoder {
     }
 
     private FramingLimits limitsFor(ByteBuf in, int length) {
-        if (longCommands.isAdmitted()) {
+        if (longCommands.isAdmitted() && grammar.dialect().equals(Dialect.IMAP)) {
             return limits.withSets();
         }
         return limits.isExceeded(command, length)

@@ -10,9 +10,9 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The memory for a connection's commands that list very many messages. From its 64th KiB until it
- * has run, each has a lease for what has arrived of it. A connection has one at a time. Confined to
- * the event loop, but a command ends on any thread.
+ * The memory for a connection's commands that list very many messages, or have large literals. From
+ * its 64th KiB until it has run, each has a lease for what has arrived of it. A connection has one
+ * at a time. Confined to the event loop, but a command ends on any thread.
  */
 final class LongCommands {
     /** The buffer of the socket, the line, and the parsed set. */
@@ -21,9 +21,6 @@ final class LongCommands {
     private final TransferClient client;
     private @Nullable Lease arriving;
     private volatile @Nullable Lease running;
-
-    /** The octets of the arriving command's complete lines. */
-    private long lines;
 
     LongCommands(TransferClient client) {
         this.client = client;
@@ -40,15 +37,14 @@ final class LongCommands {
     }
 
     /** Admits the arriving command with this much of its current line, if there is room. */
-    boolean admit(int octets) {
+    boolean admit(PendingCommand command, int octets) {
         if (arriving == null) {
             arriving = client.lease();
-            lines = 0;
         } else {
             client.endWait();
         }
         client.beginWait(); // for the rest of the command
-        return arriving.hold(COPIES * (lines + octets));
+        return arriving.hold(COPIES * (command.octets() + octets));
     }
 
     /**
@@ -64,7 +60,6 @@ final class LongCommands {
     FrameOctets read(ByteBuf in, int count, Channel channel) {
         byte[] octets = new byte[count];
         in.readBytes(octets);
-        lines += count;
         Lease lease = Objects.requireNonNull(arriving);
         return new FrameOctets(octets, count, () -> endRunning(lease, channel));
     }

@@ -158,6 +158,11 @@ final class PendingCommand {
         return literalOctets;
     }
 
+    /** The octets of all lines and literals so far. */
+    long octets() {
+        return lineOctets + literalOctets;
+    }
+
     int literalCount() {
         return literalCount;
     }

@@ -172,6 +172,7 @@ class SharedMemoryTest {
             strings = {
                 "x APPEND INBOX {40000000+}\r\n",
                 "x APPEND INBOX CATENATE (TEXT {40000000+}\r\n",
+                "x SEARCH BODY {79999+}\r\n",
                 "x UID FETCH "
             })
     void aCommandLeasesOnlyWhatHasArrived(String beginning) throws IOException {
