@@ -19,8 +19,8 @@
  * </ul>
  *
  * <p>{@code JmapLimits} has the bounds. {@code RequestRooms} enforces those on concurrent requests
- * and on the heap: a request gets a <i>room</i>, and counts there what it reads and builds. Only a
- * few requests may be large at once, so counting can block.
+ * and on the heap: a request gets a <i>room</i>, and counts there what it reads and builds. The
+ * room leases that from {@code TransferMemory}, so counting can fail.
  *
  * <p>All requests share one {@code RequestRooms}, which is thread-safe. A room, a chain and a
  * {@code SetCall} belong to the thread of their request.
