@@ -17,6 +17,8 @@ import io.culver.proto.routing.Nodes;
 import io.culver.search.copy.CopySettings;
 import io.culver.search.copy.MemoryCopies;
 import io.culver.search.grpc.GrpcKeySource;
+import io.culver.search.index.CrashedConversions;
+import io.culver.search.index.CrashedConversions.Remains;
 import io.culver.search.index.IndexKey;
 import io.culver.search.index.KeySource;
 import io.culver.search.ingest.MemoryFeed;
@@ -30,8 +32,10 @@ import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.apache.lucene.store.FSDirectory;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -43,6 +47,7 @@ class EncryptedNodeTest {
     private static final AccountId BOB = new AccountId(new UUID(0, 2));
     private static final String WORD = "qvxzjkwbhgf";
     private static final SearchCriteria WANTED = new SearchCriteria.Body(WORD);
+    private static final IndexKey KEY = new IndexKey(Octets.wrap(new byte[32]), 1);
     private static final String INDEXED = "search_indexed_messages_total";
 
     @TempDir private Path folder;
@@ -66,13 +71,25 @@ class EncryptedNodeTest {
             if (lacking.equals(Optional.of(account))) {
                 throw Cause.MISSING_KEY.refusal();
             }
-            return Optional.of(new IndexKey(Octets.wrap(new byte[32]), 1));
+            return Optional.of(KEY);
+        }
+    }
+
+    /** Has the key, but fails the request with which each round of conversions begins. */
+    private record WithoutConversions() implements KeySource {
+        @Override
+        public boolean isEncrypted() {
+            throw new MailException(MailError.UNAVAILABLE, "The mailbox node is away");
+        }
+
+        @Override
+        public Optional<IndexKey> find(AccountId account, Optional<Long> used) {
+            return Optional.of(KEY);
         }
     }
 
     private SearchRig start(KeySource keys) throws IOException {
-        return new SearchRig(
-                SearchRig.config(folder).withCopies(CopySettings.NONE), feed, copies, keys);
+        return startOn(folder, keys);
     }
 
     private void index(KeySource keys, AccountId account) throws IOException {
@@ -160,6 +177,64 @@ class EncryptedNodeTest {
         assertTrue(isPlain(folder, ANNE));
         assertFalse(isPlain(folder, BOB));
         assertEquals(lastUsed, Files.getLastModifiedTime(index));
+    }
+
+    /** The index has all mail, of which only the first message has the word. */
+    private List<Remains> crashInEachStepOfAConversion() throws IOException {
+        ModSeq second = feed.append(ANNE, "Subject: two\r\n\r\nOther words");
+        try (var node = start(KeySource.NONE)) {
+            assertEquals(List.of(1L), node.find(ANNE, WANTED, second));
+        }
+        Path index = folder.resolve(ANNE.toString());
+        long files = contents(folder, ANNE).stream().filter(it -> !it.isEmpty()).count();
+        List<Remains> all = CrashedConversions.of(index, KEY);
+        assertEquals(5 * files, all.size(), "four lengths of each new file, and its renaming");
+        return all;
+    }
+
+    private Path diskWith(Remains remains) throws IOException {
+        Path disk = Files.createTempDirectory(folder, "crashed");
+        remains.writeTo(disk.resolve(ANNE.toString()));
+        return disk;
+    }
+
+    private SearchRig startOn(Path disk, KeySource keys) throws IOException {
+        return new SearchRig(
+                SearchRig.config(disk).withCopies(CopySettings.NONE), feed, copies, keys);
+    }
+
+    private static Set<String> names(Path root) throws IOException {
+        return Set.of(FSDirectory.listAll(root.resolve(ANNE.toString())));
+    }
+
+    @Test
+    void aConversionContinuesAfterACrashInAnyStepWithoutReadingMail() throws IOException {
+        for (Remains remains : crashInEachStepOfAConversion()) {
+            Path disk = diskWith(remains);
+            try (var node = startOn(disk, new Keys())) {
+                eventually(() -> node.countPlain() == 0);
+                assertEquals(List.of(1L), node.find(ANNE, WANTED, head), remains.crash());
+                assertEquals(0, node.metric(INDEXED), remains.crash());
+            }
+            assertFalse(isPlain(disk, ANNE), remains.crash());
+            assertFalse(
+                    CrashedConversions.hasPlainFiles(disk.resolve(ANNE.toString())),
+                    remains.crash());
+            assertEquals(names(folder), names(disk), remains.crash());
+        }
+    }
+
+    /** Merges may replace all plain files first, and then no conversion tidies up. */
+    @Test
+    void anIndexThatIsOpenedAfterSuchACrashIsRightAndLosesTheUnfinishedFile() throws IOException {
+        for (Remains remains : crashInEachStepOfAConversion()) {
+            Path disk = diskWith(remains);
+            try (var node = startOn(disk, new WithoutConversions())) {
+                assertEquals(List.of(1L), node.find(ANNE, WANTED, head), remains.crash());
+                assertEquals(0, node.metric(INDEXED), remains.crash());
+            }
+            assertEquals(names(folder), names(disk), remains.crash());
+        }
     }
 
     @Test

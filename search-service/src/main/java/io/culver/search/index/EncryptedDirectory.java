@@ -26,8 +26,11 @@ import org.apache.lucene.util.IOUtils;
  * Reads plain files, too, so an index can be used before and during its conversion. ADR 0136
  */
 final class EncryptedDirectory extends FilterDirectory {
-    /** The file that is about to replace a plain one. Lucene uses no such name. */
-    private static final String CONVERTED = "converted";
+    /**
+     * The file that is about to replace a plain one. Lucene makes no such name, but takes it for a
+     * temporary file of its own. So its next writer deletes the one that a crash has left.
+     */
+    private static final String CONVERTED = "_converted.tmp";
 
     private static final int WRITE_BUFFER = 4096;
 

@@ -212,7 +212,7 @@ class EncryptedDirectoryTest {
     void anInterruptedConversionIsReadableAndContinues() throws IOException {
         byte[] done = write(files, "a", 3000);
         byte[] plain = write(disk, "b", 3000);
-        write(files, "converted", 100);
+        write(files, "_converted.tmp", 100);
         Files.createDirectory(folder.resolve("foreign"));
         assertArrayEquals(plain, read("b"));
         assertEquals(3000, files.fileLength("b"));
