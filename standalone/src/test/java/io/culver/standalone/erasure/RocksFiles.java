@@ -162,9 +162,14 @@ final class RocksFiles {
         return rows;
     }
 
-    /** Reads a size and an LZ4 block: literals and repetitions in turn. */
+    /** Reads a size and an LZ4 block. */
     private static byte[] lz4(ByteBuffer in) {
-        ByteBuffer out = ByteBuffer.allocate(varint(in));
+        return lz4(varint(in), in);
+    }
+
+    /** Reads an LZ4 block from a little-endian buffer: literals and repetitions in turn. */
+    static byte[] lz4(int size, ByteBuffer in) {
+        ByteBuffer out = ByteBuffer.allocate(size);
         while (out.hasRemaining()) {
             int token = Byte.toUnsignedInt(in.get());
             out.put(take(in, lz4Length(token >> 4, in)));

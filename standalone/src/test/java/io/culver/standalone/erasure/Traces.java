@@ -128,8 +128,9 @@ public final class Traces {
 
     /**
      * Searches the names and contents of all files below a directory, also the dead rows in
-     * RocksDB's files and the deleted documents of indexes. Places are {@code file PATH} and {@code
-     * index PATH}. Nothing may write there meanwhile.
+     * RocksDB's files and the deleted documents of indexes. Places are {@code file PATH}, {@code
+     * index PATH}, and {@code table PATH} for Cassandra's SSTables. Nothing may write there
+     * meanwhile.
      */
     public Traces inFiles(Path directory) throws IOException {
         List<Path> paths;
@@ -142,6 +143,7 @@ public final class Traces {
             if (Files.isRegularFile(path)) {
                 in("file " + name, Files.readAllBytes(path));
                 RocksFiles.decode(path, octets -> in("file " + name, octets));
+                SsTables.decompress(path, octets -> in("table " + name, octets));
             } else if (Files.isDirectory(path)) {
                 try (Directory files = FSDirectory.open(path)) {
                     IndexContents.read(files, octets -> in("index " + name, octets));

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** By marker words: what a plain store shows of an account, an encrypted one does not. */
 @Timeout(600)
 abstract class HiddenWordsContract {
-    private static final List<String> WORDS =
+    static final List<String> WORDS =
             Stream.of(
                             "folder keyword annotation subject body expunged script undelivered absence signature forward person device program push phone"
                                     .split(" ", -1))
