@@ -118,7 +118,7 @@ final class AccessWorld implements AutoCloseable {
         return clock;
     }
 
-    private static InMemoryDirectoryServer directory(int port) throws LDAPException, LDIFException {
+    static InMemoryDirectoryServer directory(int port) throws LDAPException, LDIFException {
         var config = new InMemoryDirectoryServerConfig(BASE);
         config.setSchema(null);
         config.setListenerConfigs(

@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * An operator who follows the guide month by month, and keeps each month's backup. The seed decides
@@ -34,6 +35,9 @@ final class KeyYears {
     /** The keys in the safe copy: backups of 35 days need the two before the active one. */
     private static final int SAFE = 3;
 
+    /** The story keeps this many lines of a command's output. */
+    private static final int LINES = 6;
+
     final RowKinds rows;
 
     /** For the report of a failure. */
@@ -42,6 +46,7 @@ final class KeyYears {
     private final KeyedServer server;
     private final KeptBackups backups;
     private final RandomGenerator random;
+    private final Path folder;
     private final Path safeCopy;
 
     /** The newest first. Culver gets no other master key. */
@@ -62,15 +67,16 @@ final class KeyYears {
     private int month;
     private int words;
 
-    KeyYears(long seed, Path folder, KeyedServer server) throws Exception {
+    KeyYears(long seed, Path folder, KeyedServer server, OtherServers others) throws Exception {
         random = new SplittableRandom(seed);
         this.server = server;
+        this.folder = folder;
         safeCopy = folder.resolve("safe-copy");
         safe.addAll(Files.readAllLines(server.keyFile));
         KeyedServer.writeKeys(safeCopy, safe);
         backups = new KeptBackups(server, folder);
         rows = new RowKinds(server);
-        rows.useEachFeature(folder);
+        rows.useEachFeature(folder, others);
         mail.put(NAME, new ArrayList<>());
         for (int i = 0; i < 3; i++) {
             add("early" + i + "@example.org");
@@ -78,7 +84,8 @@ final class KeyYears {
     }
 
     private void note(String step) {
-        story.add("month %s: %s".formatted(month, step.strip()));
+        String beginning = step.strip().lines().limit(LINES).collect(Collectors.joining("\n"));
+        story.add("month %s: %s".formatted(month, beginning));
     }
 
     private void add(String name) throws IOException {
@@ -133,6 +140,9 @@ final class KeyYears {
         }
         rotate();
         checkMail();
+        if (month == 1) {
+            rows.checkAfterFirstRotation(folder);
+        }
         if (month % 6 == 0) {
             rehearse(List.of(1 + random.nextInt(month)));
         }
@@ -190,19 +200,22 @@ final class KeyYears {
         erased.put(id, month);
     }
 
-    /** The six steps, while an export and uploads wait. */
+    /** The six steps, while an export and uploads wait. The second also meets unfinished work. */
     private void rotate() throws Exception {
         Runnable download = rows.leaveFiles(anyUser(), month);
-        rows.noteKinds();
         safe.addFirst(KeyedServer.newKey());
         KeyedServer.writeKeys(safeCopy, safe);
         List<String> inFile = new ArrayList<>(Files.readAllLines(server.keyFile));
         inFile.addFirst(safe.getFirst());
         KeyedServer.writeKeys(server.keyFile, inFile);
         String rotate = "encryption rotate --safe-copy=" + safeCopy;
-        note(waiting.isEmpty() ? server.must(rotate) : server.run(rotate).output());
+        try (var _ = new BusyAccount(server, month)) {
+            rows.noteKinds();
+            note(waiting.isEmpty() ? server.must(rotate) : server.run(rotate).output());
+        }
         server.advance(Duration.ofSeconds(1));
         backups.take(month, mail, waiting);
+        rows.noteHiddenRows(backups.last());
         OLDER.matcher(server.run("encryption status --summary").output())
                 .results()
                 .forEach(it -> note(server.must("encryption retire " + it.group(1))));

@@ -5,16 +5,21 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.culver.standalone.operator.UndatedBucket;
 import io.culver.testkit.proof.Proof;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code -Dkeys.seed=N} runs another seed, and {@code -Dkeys.months=N} a shorter time. */
+/**
+ * {@code -Dkeys.seed=N} runs another seed, and {@code -Dkeys.months=N} a shorter time. The last
+ * kinds of rows come with the restore in the seventh month.
+ */
 @Proof
 class KeyYearsTest {
     private static final int MONTHS = Integer.getInteger("keys.months", 36);
@@ -22,51 +27,48 @@ class KeyYearsTest {
     /** The kinds of rows that the simulation lacks, by the reason. */
     private static final Map<String, String> EXCUSED =
             Map.of(
-                    "only earlier releases write them", "access-XYZ, file, import-source, receiver",
-                    "they need Cassandra", "deleted-as ID, deleted-in ID, setting-time-HASH",
-                    "they need a standby",
-                            "lingering-hold-XYZ, site, site-changed ACCOUNT, site-key-XYZ, site-left-out/PART, site-notice, "
-                                    + "site-passes, site-rescue, site-rescued-XYZ, site-suspension, site-used-XYZ",
-                    "they need another server",
-                            "import-source/HASH, journal-ldap-XYZ, journal-left-XYZ, journal-oidc-XYZ, ldap-holders PART, "
-                                    + "moved-XYZ, mta-logins PART, unconfirmed-groups HASH",
-                    "they need a webhook that is called",
-                            "journal-sent RECEIVER, receiver-error, receiver-error @DOMAIN",
-                    "they exist only while an operation runs",
-                            "arriving-XYZ, intents/SLICE, replaced-XYZ, task-node, tasks-of ACCOUNT",
-                    "the scan shows them as the index of people", "hidden DIGEST",
-                    "no step causes them",
-                            "figures-of-slices, journal-aliases PART DOMAIN, journal-deleted-XYZ, journal-former-XYZ, "
-                                    + "matter-requests ID, notice-XYZ, waiting-addresses/PART");
+                    "only releases from before encryption add them",
+                    "access-XYZ, file, import-source, receiver",
+                    "only Cassandra has them; EncryptionOnCassandraIT rotates with them",
+                    "deleted-as ID, deleted-in ID, setting-time-HASH",
+                    "they need a standby; RotatedSitesTest rotates with them",
+                    String.join(", ", RotatedSitesTest.KINDS),
+                    "only a change of role on Cassandra writes it, and it is never encrypted",
+                    "site-notice",
+                    "only an interrupted arrival or rescue leaves them, and they are never encrypted",
+                    "arriving-XYZ, site-rescue");
 
     @Test
     @Timeout(value = 45, unit = TimeUnit.MINUTES)
     void noMailBecomesUnreadableButWhatWasErased(@TempDir Path folder) throws Exception {
         long seed = Long.getLong("keys.seed", 1);
-        // The bucket must keep its objects for the oldest backup.
         try (var bucket = new UndatedBucket();
-                var server =
-                        new KeyedServer(
-                                folder,
-                                Map.of(
-                                        "culver.objects.keep",
-                                        "1200d",
-                                        "culver.objects.endpoint",
-                                        bucket.endpoint()))) {
-            var years = new KeyYears(seed, folder, server);
+                var others = new OtherServers(folder);
+                var server = new KeyedServer(folder, settings(bucket, others))) {
+            var years = new KeyYears(seed, folder, server, others);
             try {
                 for (int month = 1; month <= MONTHS; month++) {
                     years.passMonth();
                 }
-                assertEquals(MONTHS - 3, years.checkShredding());
+                assertEquals(Math.max(0, MONTHS - 3), years.checkShredding());
                 years.rehearse(IntStream.rangeClosed(1, MONTHS).boxed().toList());
+                others.checkAtTheEnd(server);
             } catch (AssertionError | RuntimeException failure) {
                 throw new AssertionError(
                         "seed " + seed + "\n" + String.join("\n", years.story), failure);
             }
-            Set<String> unmet = years.rows.unmet();
-            EXCUSED.values().forEach(it -> unmet.removeAll(List.of(it.split(", ", -1))));
-            assertEquals(Set.of(), unmet, "RowKinds must give the store these rows");
+            Set<String> excused = new TreeSet<>();
+            EXCUSED.values().forEach(it -> excused.addAll(List.of(it.split(", ", -1))));
+            assertEquals(excused, years.rows.unmet(), "RowKinds must give the store all others");
         }
+    }
+
+    private static Map<String, Object> settings(UndatedBucket bucket, OtherServers others) {
+        Map<String, Object> settings = new HashMap<>(others.settings());
+        settings.put("culver.objects.keep", "1200d"); // for the oldest backup
+        settings.put("culver.objects.endpoint", bucket.endpoint());
+        settings.put("culver.holds.four-eyes", true);
+        settings.put("culver.console.notice-from", RowKinds.NOTICE_FROM);
+        return settings;
     }
 }

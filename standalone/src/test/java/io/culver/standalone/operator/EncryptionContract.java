@@ -286,6 +286,7 @@ abstract class EncryptionContract {
             Path pack = folder.resolve("pack");
             site.must("account pack returning " + pack);
             site.must("hold add order held");
+            site.must("account retention live 20d");
             site.must("account delete deleted");
             Stream.of("held", "erased", "returning").forEach(it -> erase(site, it));
             clock.advance(LONG);
@@ -308,6 +309,7 @@ abstract class EncryptionContract {
             masters.set(List.of(2));
             site.restart(settings("a", true));
             site.must("account undelete deleted");
+            assertSays("20", site.must("account retention live"));
             Stream.of("live", "deleted", "returning").forEach(it -> assertHas(site, it, "first"));
             assertSays(
                     "1 of 1 messages found",
