@@ -18,6 +18,7 @@ import io.culver.mailbox.store.Store;
 import io.culver.mailbox.store.memory.MemoryStore;
 import io.culver.model.AccountId;
 import io.culver.model.BlobId;
+import io.culver.model.Cause;
 import io.culver.model.DataSize;
 import io.culver.model.EmailId;
 import io.culver.model.Flag;
@@ -32,6 +33,7 @@ import io.culver.model.Uid;
 import io.culver.model.UidSet;
 import io.culver.proto.CriteriaCodec;
 import io.culver.proto.FlagCodec;
+import io.culver.proto.GrpcErrors;
 import io.culver.proto.IdCodec;
 import io.culver.proto.UidSetCodec;
 import io.culver.proto.mailbox.v1.AppendRequest;
@@ -40,6 +42,7 @@ import io.culver.proto.mailbox.v1.CreateRequest;
 import io.culver.proto.mailbox.v1.MailboxesGrpc;
 import io.culver.proto.mailbox.v1.MessagesGrpc;
 import io.culver.proto.mailbox.v1.SearchRequest;
+import io.culver.proto.mailbox.v1.SearchResponse;
 import io.culver.proto.routing.Nodes;
 import io.culver.proto.search.v1.AdvanceRequest;
 import io.culver.proto.search.v1.QueryRequest;
@@ -53,6 +56,7 @@ import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
 import io.grpc.Server;
 import io.grpc.ServerServiceDefinition;
+import io.grpc.StatusRuntimeException;
 import io.grpc.inprocess.InProcessChannelBuilder;
 import io.grpc.inprocess.InProcessServerBuilder;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -417,11 +421,25 @@ class BothServicesTest {
                         .setMailboxId(mailboxId)
                         .setCriteria(CriteriaCodec.encode(criteria))
                         .build();
-        var response =
-                MessagesGrpc.newBlockingStub(toMailbox).withDeadlineAfter(LONG).search(request);
+        var response = search(request);
         var expected = UidSet.builder();
         Arrays.stream(uids).mapToObj(Uid::new).forEach(expected::add);
         assertEquals(expected.build(), UidSetCodec.decode(response.getUids()));
+    }
+
+    /** Waits for the index, as front ends do. */
+    private SearchResponse search(SearchRequest request) {
+        var mailbox = MessagesGrpc.newBlockingStub(toMailbox).withDeadlineAfter(LONG);
+        while (true) {
+            try {
+                return mailbox.search(request);
+            } catch (StatusRuntimeException failure) {
+                if (GrpcErrors.refusal(failure).stream()
+                        .noneMatch(it -> it.has(Cause.INDEX_NOT_READY))) {
+                    throw failure;
+                }
+            }
+        }
     }
 
     private void append(String... messages) throws Exception {

@@ -139,6 +139,11 @@ public final class OpenIndexes implements AutoCloseable {
                         .anyMatch(index -> seq.isAfter(index.reached())));
     }
 
+    /** Whether an account's index was compared with its log since the start. */
+    public boolean isTrusted(AccountId account) {
+        return trusted.contains(account);
+    }
+
     public boolean isOpen(AccountId account) {
         return opened(account).isPresent();
     }

@@ -147,7 +147,8 @@ public final class FindMessages {
     private Optional<Found> searchRenewed(
             AccountId account, List<TextQuery> queries, ModSeq minSeq, Cancellation caller) {
         boolean wasOpen = indexes.isOpen(account);
-        if (needBodies(queries) && indexes.mayMissText(account)) {
+        // The first use of an index counts as waiting for it: on a busy machine, it takes long.
+        if (!indexes.isTrusted(account) || (needBodies(queries) && indexes.mayMissText(account))) {
             return Optional.empty();
         }
         var _ = renewal.test(account, caller);
@@ -177,10 +178,7 @@ public final class FindMessages {
         try {
             return caller.await(threads.submit(() -> searchNow(account, queries, minSeq, caller)));
         } catch (CancelledException _) {
-            // After an upgrade, a busy machine can take that long to open the index.
-            throw indexes.isOpen(account)
-                    ? SearchLimits.Exceeded.QUERY_TIME.refusal()
-                    : Cause.INDEX_NOT_READY.refusal();
+            throw SearchLimits.Exceeded.QUERY_TIME.refusal();
         }
     }
 

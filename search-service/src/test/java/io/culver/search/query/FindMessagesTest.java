@@ -27,9 +27,11 @@ import java.time.Clock;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The results of searches that run out of time. */
@@ -83,17 +85,16 @@ class FindMessagesTest {
     }
 
     @Test
-    void aSearchWhoseIndexIsNotOpenedInTimeCanBeRepeated() {
+    @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void theFirstUseOfAnIndexCountsAsWaitingForIt() {
         ModSeq seq = feed.append(ACCOUNT, "Subject: tea\r\n\r\n");
         var free = new CompletableFuture<Boolean>();
-        var _ = threads.submit(free::join);
-        caller.cancel();
+        var _ = threads.submit(free.orTimeout(2, TimeUnit.MINUTES)::join);
+        var indexWait = new Cancellation();
+        indexWait.cancel();
         try {
-            var refusal =
-                    assertThrows(
-                            MailException.class,
-                            () -> messages.find(ACCOUNT, TEA, seq, caller, caller));
-            assertEquals(Cause.INDEX_NOT_READY, refusal.reason());
+            assertEquals(
+                    ModSeq.ZERO, messages.find(ACCOUNT, TEA, seq, caller, indexWait).indexedSeq());
         } finally {
             free.complete(true);
         }
