@@ -324,7 +324,8 @@ culver:
     # at once. Each further user who logs in from the address raises the limit by
     # `connections-per-user-and-address`.
     connections-per-minute: 120
-    # Unauthenticated connections of all clients. If there are more, the oldest is closed.
+    # Unauthenticated connections of all clients, but no more than fit into the memory. If there are more, the
+    # oldest is closed.
     connections-before-login: 5000
     # Connections of one user to this front end: in total, and from one address (one /64 with IPv6).
     # At a limit, a new one displaces one that has been silent for two minutes, outside IDLE and NOTIFY.
@@ -395,8 +396,8 @@ culver:
     # UNAVAILABLE. 0 never scans. See docs/reference/search.md#searching-without-the-index.
     scanned-messages: 2000
     # The percentage of the heap in which a mailbox node keeps accounts, 1 to 50. Accounts that do not fit are
-    # loaded again at their next use. The cache for SORT and THREAD may take half as much in addition. See
-    # docs/reference/capacity.md#accounts-in-memory.
+    # loaded again at their next use. Above 25, the other shares of the heap shrink. See
+    # docs/reference/processes.md#shares-of-the-heap.
     account-heap-percent: 25
     # A file with keys that encrypt the secrets in the store, such as app passwords and second factors. Each
     # line is a key of 32 octets in base64, as `openssl rand -base64 32` prints it; `#` begins a comment. The
@@ -426,7 +427,7 @@ culver:
     # docs/reference/logins.md#password-policy.
     password-length: 8
     # How many cores of a mailbox node may hash passwords at a time; each takes 19 MiB. With 0, half of the
-    # cores do, and the others remain for mail when many users log in at once.
+    # cores do, if the heap has room for them, and the others remain for mail when many users log in at once.
     hashing-cores: 0
     # How long a mailbox node remembers that a password was right, so that the next login needs no hash; from
     # `0s` to `30d`. A new password and a disabled account count at once. See

@@ -21,8 +21,11 @@ public final class HttpLimits {
 
     public static final int CONNECTIONS = 10_000;
 
+    /** The heap of a connection with an event stream and its login. */
+    public static final int STREAM_OCTETS = 48 * 1024;
+
     /** The heap of a connection with small arguments or a form. */
-    public static final int CONNECTION_OCTETS = 48 * 1024 + SMALL_JSON_OCTETS;
+    public static final int CONNECTION_OCTETS = STREAM_OCTETS + SMALL_JSON_OCTETS;
 
     /** Of one address, unless it is a trusted proxy. */
     public static final int CONNECTIONS_OF_ADDRESS = 500;

@@ -3,6 +3,7 @@ package io.culver.imap.netty;
 import io.culver.imap.limits.FrontendLimits;
 import io.culver.imap.protocol.Status;
 import io.culver.imap.session.Input;
+import io.culver.runtime.memory.HeapShare;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelDuplexHandler;
@@ -12,6 +13,7 @@ import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.handler.codec.ByteToMessageDecoder;
 import io.netty.util.concurrent.Future;
 import java.util.Optional;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.zip.DataFormatException;
 import org.jspecify.annotations.Nullable;
@@ -23,8 +25,12 @@ import org.jspecify.annotations.Nullable;
  */
 final class CompressionHandler extends ChannelDuplexHandler {
 
+    private static final int DEFLATER_OCTETS = 260 * 1024;
+    private static final Semaphore DEFLATERS =
+            new Semaphore(HeapShare.COMPRESSORS.entries(DEFLATER_OCTETS));
+
     private final FrameDecoder decoder;
-    private final Deflation deflation = new Deflation();
+    private final Deflation deflation = new Deflation(DEFLATERS);
     private final Inflation inflation = new Inflation();
 
     private ByteBuf received;

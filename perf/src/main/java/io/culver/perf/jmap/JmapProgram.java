@@ -88,6 +88,9 @@ public final class JmapProgram {
                                 directory,
                                 new StoreSetting.Embedded(),
                                 Map.of(
+                                        // Only a ceiling: the event streams must fit their share.
+                                        "culver.java.opts",
+                                        "-Xmx20g",
                                         "culver.jmap.enabled",
                                         true,
                                         "culver.jmap.port",

@@ -23,7 +23,7 @@ public final class IdleConnections implements Measure {
      * JVM options that make the whole heap resident from the start, so that its growth counts only
      * once, as live objects.
      */
-    public static final String JAVA_OPTIONS = "-Xms512m -Xmx512m -XX:+AlwaysPreTouch";
+    public static final String JAVA_OPTIONS = "-Xms640m -Xmx640m -XX:+AlwaysPreTouch";
 
     /** Closed connections and idle compressors release their memory within 10 s. */
     private static final Duration SETTLE = Duration.ofSeconds(15);

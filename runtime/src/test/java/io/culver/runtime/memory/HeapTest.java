@@ -16,16 +16,15 @@ import org.junit.jupiter.params.provider.EnumSource;
 class HeapTest {
     private static final DataSize SIZE = DataSize.ofMebibytes(1000);
 
-    /** The program itself, running commands and the collector need the rest. */
-    private static final long MOST_IN_HEAP = SIZE.octets() / 100 * 80;
-
+    /** The reserve is for the program and its commands. All roles together have most of both. */
     @ParameterizedTest
     @EnumSource
-    void theSharesInTheHeapLeaveAFifthWithAnyShareForAccounts(Role role) {
+    void theSharesInTheHeapLeaveAReserveWithAnyShareForAccounts(Role role) {
+        long most = SIZE.octets() / 100 * (role == Role.ALL ? 80 : 85);
         for (int accountPercent = 1; accountPercent <= 50; accountPercent++) {
             long sum = sum(role, accountPercent, HeapShare::isInHeap);
 
-            assertTrue(sum <= MOST_IN_HEAP, accountPercent + " % for accounts: " + sum);
+            assertTrue(sum <= most, accountPercent + " % for accounts: " + sum);
         }
     }
 
@@ -43,7 +42,7 @@ class HeapTest {
         Heap heap = heap(Role.ALL, 50);
 
         assertEquals(50, percent(heap, HeapShare.ACCOUNTS), 0.001);
-        assertEquals(23.0 * 30 / 55, percent(heap, HeapShare.TRANSFERS), 0.001);
+        assertEquals(20.0 * 30 / 55, percent(heap, HeapShare.TRANSFERS), 0.001);
         assertEquals(12.5, percent(heap, HeapShare.WRITE_BUFFERS), 0.001);
     }
 
@@ -62,7 +61,7 @@ class HeapTest {
 
     @Test
     void theUsersOfAShareDivideIt() {
-        assertEquals(17, percent(heap(Role.SEARCH, 25), HeapShare.SEARCH_TASKS), 0.001);
+        assertEquals(0.3, percent(heap(Role.FRONTEND_IMAP, 25), HeapShare.DECODED_PARTS), 0.001);
     }
 
     @Test

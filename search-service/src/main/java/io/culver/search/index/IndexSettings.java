@@ -33,14 +33,14 @@ public record IndexSettings(
      */
     public static final int OPEN_MAX = 128;
 
-    /** The defaults. */
+    /** The defaults. A heap that is too small for one long run has a smaller buffer instead. */
     public static IndexSettings of(Path root) {
         return new IndexSettings(
                 root,
                 OPEN_MAX,
                 Duration.ofMinutes(5),
                 20_000,
-                DataSize.ofMebibytes(32),
+                new DataSize(Math.min(32L << 20, 2 * HeapShare.LONG_INDEXING.size().octets())),
                 HeapShare.OPEN_INDEXES.size(),
                 false);
     }
@@ -51,14 +51,6 @@ public record IndexSettings(
 
     public IndexSettings withEviction() {
         return new IndexSettings(root, openMax, idleAfter, commitEvery, ramBuffer, heap, true);
-    }
-
-    /** How many tasks of a kind, which need this much heap, may run at once: 1 to {@code most}. */
-    public int fitting(DataSize each, int most) {
-        return Math.clamp(
-                Math.min(heap.octets(), HeapShare.SEARCH_TASKS.size().octets()) / each.octets(),
-                1,
-                most);
     }
 
     /**

@@ -8,6 +8,7 @@ import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.ModSeq;
 import io.culver.proto.log.LogFacts;
+import io.culver.runtime.memory.HeapShare;
 import io.culver.search.extract.DocumentReader;
 import io.culver.search.index.Cancellation;
 import io.culver.search.index.CancelledException;
@@ -75,8 +76,8 @@ public final class LogFollower implements AutoCloseable {
         this.documents = documents;
         this.metrics = metrics;
         int longRuns =
-                indexes.settings()
-                        .fitting(SearchLimits.LONG_RUN_HEAP, SearchLimits.LONG_RUNS_AT_ONCE);
+                HeapShare.LONG_INDEXING.fitting(
+                        SearchLimits.LONG_RUN_HEAP, SearchLimits.LONG_RUNS_AT_ONCE);
         this.runs = new FollowerThreads(SearchLimits.FOLLOWED_AT_ONCE, longRuns);
     }
 

@@ -8,6 +8,7 @@ import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.ModSeq;
 import io.culver.proto.log.LogFacts;
+import io.culver.runtime.memory.HeapShare;
 import io.culver.search.extract.DocumentReader;
 import io.culver.search.index.AccountIndex;
 import io.culver.search.index.Cancellation;
@@ -66,10 +67,8 @@ public final class RecentReader implements AutoCloseable {
         this.metrics = metrics;
         this.permits =
                 new Semaphore(
-                        indexes.settings()
-                                .fitting(
-                                        SearchLimits.RECENT_READ_HEAP,
-                                        SearchLimits.RECENT_READ_AT_ONCE));
+                        HeapShare.RECENT_MAIL.fitting(
+                                SearchLimits.RECENT_READ_HEAP, SearchLimits.RECENT_READ_AT_ONCE));
     }
 
     /**

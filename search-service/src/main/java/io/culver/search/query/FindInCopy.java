@@ -5,6 +5,7 @@ import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.ModSeq;
 import io.culver.model.SearchCriteria;
+import io.culver.runtime.memory.HeapShare;
 import io.culver.search.copy.CopyReader;
 import io.culver.search.index.Cancellation;
 import io.culver.search.index.CancelledException;
@@ -49,10 +50,8 @@ public final class FindInCopy implements AutoCloseable {
         this.completer = completer;
         this.threads =
                 new LuceneThreads(
-                        indexes.settings()
-                                .fitting(
-                                        SearchLimits.COPY_SEARCH_HEAP,
-                                        SearchLimits.COPY_SEARCHES_AT_ONCE));
+                        HeapShare.SEARCHES_OF_COPIES.fitting(
+                                SearchLimits.COPY_SEARCH_HEAP, SearchLimits.COPY_SEARCHES_AT_ONCE));
     }
 
     /** The number of searches that were answered from copies. */

@@ -2,6 +2,7 @@ package io.culver.standalone.config;
 
 import io.culver.accounts.AccountsConfig;
 import io.culver.node.admin.account.PasswordRules;
+import io.culver.runtime.memory.HeapShare;
 import io.micronaut.context.annotation.Property;
 import jakarta.inject.Singleton;
 import java.time.Duration;
@@ -22,7 +23,9 @@ public record AccountSettings(
         int cores =
                 NumberRange.between(
                         0, HASHING_CORES_MAX, "culver.accounts.hashing-cores", hashingCores);
-        return cores == 0 ? AccountsConfig.HASHING_THREADS : cores;
+        long hash = AccountsConfig.HASH_MEMORY.octets();
+        long fitting = 1 + HeapShare.PASSWORD_HASHES.size().octets() / hash;
+        return cores == 0 ? (int) Math.min(AccountsConfig.HASHING_THREADS, fitting) : cores;
     }
 
     /** Fails with {@link ConfigurationException}. */

@@ -25,9 +25,6 @@ import java.util.Optional;
 final class JmapPort {
     static final String NAME = "jmap";
 
-    /** The heap of a connection with an event stream and its login. */
-    private static final int CONNECTION_OCTETS = 48 * 1024;
-
     private JmapPort() {}
 
     static void listen(ProcessParts process, ImapFrontend imap, DataSize largestMessage) {
@@ -53,7 +50,7 @@ final class JmapPort {
                         Math.min(
                                 // Connections without a login must not lock out mail programs.
                                 Math.min(jmap.checkedConnections(), clients.size() / 4 * 3),
-                                HeapShare.JMAP_CONNECTIONS.entries(CONNECTION_OCTETS)),
+                                HeapShare.JMAP_CONNECTIONS.entries(HttpLimits.STREAM_OCTETS)),
                         jmap.checkedConnectionsPerAddress());
         HttpLogins logins = imap.httpLogins();
         List<String> scopes = Identities.words(settings.oidc().scope());
