@@ -18,8 +18,11 @@ import io.culver.model.MailException;
 import io.culver.model.MailboxName;
 import io.culver.model.UidlFormat;
 import io.culver.model.Uidls;
+import io.culver.runtime.memory.Lease;
+import io.culver.runtime.memory.TransferClient;
 import java.util.BitSet;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +31,10 @@ import org.jspecify.annotations.Nullable;
  * others remove meanwhile can still be read, and removing them again changes nothing. RFC 1939 §5
  */
 public final class Maildrop {
+    /** A session with more messages can lose their memory while it is silent, as a transfer can. */
+    private static final int SMALL = 4_000;
+
+    private final TransferClient client = TransferClient.current();
     private final Session session;
     private final Pop3Config config;
     private final OpenMailbox mailbox;
@@ -45,24 +52,44 @@ public final class Maildrop {
     private UidlFormat format;
     private long freeCommands;
 
-    private Maildrop(Session session, Account account, Pop3Config config) {
+    private Maildrop(Session session, Account account, Pop3Config config, Lease lease) {
         this.session = session;
         this.config = config;
         this.format = config.uidls();
         this.mailbox = account.open(MailboxName.INBOX, false);
-        this.messages = MessageList.of(mailbox, config.hiding());
+        this.messages = MessageList.of(mailbox, config.hiding(), lease);
         this.reader = new MessageReader(mailbox, messages);
         this.freeCommands = (long) FrontendLimits.COMMANDS_PER_MESSAGE * messages.count();
     }
 
     /** Gives a session that has just logged in its maildrop, or logs it out and throws. */
     public static void open(Session session, Pop3Config config) {
+        Lease lease = TransferClient.current().lease();
         try {
-            session.attach(
-                    new Maildrop(session, ((State.LoggedIn) session.state()).account(), config));
+            Account account = ((State.LoggedIn) session.state()).account();
+            var maildrop = new Maildrop(session, account, config, lease);
+            session.attach(maildrop);
+            maildrop.ifLarge(maildrop.client::beginWait);
         } catch (RuntimeException failure) {
+            lease.close();
             session.reset();
             throw failure;
+        }
+    }
+
+    /** Runs a command. Before and after it, Culver waits for the client. */
+    Reply run(Supplier<Reply> command) {
+        ifLarge(client::endWait);
+        try {
+            return command.get();
+        } finally {
+            ifLarge(client::beginWait);
+        }
+    }
+
+    private void ifLarge(Runnable step) {
+        if (messages.count() > SMALL) {
+            step.run();
         }
     }
 

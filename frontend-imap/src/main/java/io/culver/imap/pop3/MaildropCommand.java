@@ -39,6 +39,7 @@ record MaildropCommand(String name, int least, int most, Action action)
 
     @Override
     public Reply run(List<Long> arguments, State.LoggedIn state, Responder out) {
-        return action.run(arguments, state.session().attached(Maildrop.class).orElseThrow(), out);
+        Maildrop maildrop = state.session().attached(Maildrop.class).orElseThrow();
+        return maildrop.run(() -> action.run(arguments, maildrop, out));
     }
 }

@@ -9,12 +9,15 @@ import io.culver.model.MessageRows;
 import io.culver.model.Span;
 import io.culver.model.Uid;
 import io.culver.model.UidSet;
+import io.culver.runtime.memory.Lease;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Optional;
 
 /** The messages of a maildrop in the order of their UIDs, in columns. Indexes begin at 0. */
 final class MessageList {
+    private static final int OCTETS_OF_MESSAGE = 16;
+
     private int[] uids;
     private long[] emails;
     private int[] sizes;
@@ -27,14 +30,17 @@ final class MessageList {
     }
 
     /** Reads the newest {@link FrontendLimits#MAILDROP} messages that lack the keyword. */
-    static MessageList of(OpenMailbox mailbox, Optional<Flag> hiding) {
+    static MessageList of(OpenMailbox mailbox, Optional<Flag> hiding, Lease lease) {
         UidSet all = mailbox.snapshot().uids();
-        var list = new MessageList((int) Math.min(all.size(), 2L * FrontendLimits.MAILDROP));
+        int room = (int) Math.min(all.size(), 2L * FrontendLimits.MAILDROP);
+        lease.require((long) room * OCTETS_OF_MESSAGE);
+        var list = new MessageList(room);
         if (!all.isEmpty()) {
             mailbox.rows(all, rows -> list.add(rows, hiding));
         }
         mailbox.releaseUids();
         list.keepNewest(Math.min(list.count, FrontendLimits.MAILDROP));
+        lease.hold((long) list.count * OCTETS_OF_MESSAGE);
         return list;
     }
 
