@@ -60,7 +60,8 @@ public final class ClassArchive {
                 .filter(entry -> entry.endsWith(".jar"));
     }
 
-    private static Path program() {
+    /** Culver's jar. */
+    public static Path program() {
         Optional<String> jar =
                 ownJars().filter(it -> it.matches(".*culver-standalone[-.0-9]*jar")).findFirst();
         if (jar.isEmpty()) {
@@ -75,7 +76,7 @@ public final class ClassArchive {
         return Files.isDirectory(program().resolveSibling("lib"));
     }
 
-    private static String classPath() {
+    public static String classPath() {
         return hasOwnLibraries()
                 ? program().toString()
                 : ownJars().collect(Collectors.joining(File.pathSeparator));
