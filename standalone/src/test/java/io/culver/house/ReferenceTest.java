@@ -72,6 +72,12 @@ class ReferenceTest {
         assertCurrent(page, filled(page, CatalogueReference::part));
     }
 
+    @Test
+    void hasTheSharesOfTheHeapAsTheyAreDeclared() throws IOException {
+        Path page = folder.resolve("processes.md");
+        assertCurrent(page, filled(page, HeapReference::part));
+    }
+
     /** The page with each generated part made anew from the name in its marker. */
     private static String filled(Path page, UnaryOperator<String> part) throws IOException {
         Matcher parts = GENERATED.matcher(Files.readString(page));
