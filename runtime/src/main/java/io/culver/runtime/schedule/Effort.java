@@ -169,7 +169,7 @@ public final class Effort implements RequestContext.Scheduled {
         if (!hasBegun) {
             hasBegun = true;
             // The first slices of a whole crowd would otherwise all be ahead of cheap commands.
-            if (share != null && share.isCrowded()) {
+            if (share != null && share.isCrowded() && share.debt() > 0) {
                 scheduler.giveWay(share, slices);
             }
         } else if (gap <= GAP.toNanos()) {

@@ -33,18 +33,23 @@ public final class Scheduler {
     /** Each slice ages a request by this much. The younger one is, the sooner it continues. */
     static final Duration AGE_OF_SLICE = Duration.ofMillis(100);
 
+    /** A request that is held back gets one slice of one core in this time: a thousandth. */
+    private static final Duration HELD_BACK = Effort.SLICE.multipliedBy(1000);
+
     public static final VirtualThreadSchedulerMXBean CARRIERS =
             ManagementFactory.getPlatformMXBean(VirtualThreadSchedulerMXBean.class);
 
-    private static final OperatingSystemMXBean SYSTEM =
+    public static final OperatingSystemMXBean SYSTEM =
             ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
+
+    private static final int CORES = Runtime.getRuntime().availableProcessors();
 
     public static final Scheduler OF_THIS_PROCESS =
             new Scheduler(
-                    Runtime.getRuntime().availableProcessors(),
+                    CORES,
                     System::nanoTime,
                     SYSTEM::getProcessCpuTime,
-                    () -> CARRIERS.getQueuedVirtualThreadCount() > 0,
+                    Scheduler::areCoresShort,
                     LockSupport::parkNanos);
 
     final int cores;
@@ -75,6 +80,12 @@ public final class Scheduler {
         this.others = new OtherProcesses(cores, processorTime, now());
     }
 
+    /** A thread on a spare carrier waits for a core, too, though in the system's queue. */
+    private static boolean areCoresShort() {
+        return CARRIERS.getQueuedVirtualThreadCount() > 0
+                || CARRIERS.getMountedVirtualThreadCount() > CORES;
+    }
+
     /** Counts up whenever a request begins, or offers to give way. */
     public long progress() {
         return progress.sum();
@@ -95,7 +106,7 @@ public final class Scheduler {
         long age = Math.min(slices * AGE_OF_SLICE.toNanos(), Share.LONGEST_DEBT.toNanos());
         // No queue reaches into other processes, so only a pause can leave them a core.
         boolean holdsBack = others.areWaiting(now(), turns.waiting() > 0) && share.isCrowded();
-        long heldBack = holdsBack ? Math.min(share.debt(), age) : 0;
+        long heldBack = holdsBack ? Math.min(age, HELD_BACK.toNanos() / cores) : 0;
         // A platform thread may serve the network, and the system interrupts it anyway.
         if (Thread.currentThread().isVirtual() && (heldBack > 0 || isCoreWanted.getAsBoolean())) {
             long lag = share.debt() + age / 4;

@@ -55,9 +55,8 @@ final class Share {
         }
     }
 
-    /** Whether the account has a crowd of requests, and they compute more than it earns. */
     boolean isCrowded() {
-        return requests.get() >= CROWD && debt() > 0;
+        return requests.get() >= CROWD;
     }
 
     /** How many of the account's calls wait for one of its caps. */

@@ -175,7 +175,7 @@ class SchedulerTest {
     }
 
     @Test
-    void aCrowdKeepsToItsBudgetOnlyWhileOtherProcessesWaitForTheCore() {
+    void aCrowdIsHeldBackOnlyWhileOtherProcessesWaitForTheCore() {
         sync(Share.CROWD);
         passWindow(0.5);
         queue("sync", ada, OLD);

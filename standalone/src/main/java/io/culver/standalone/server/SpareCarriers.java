@@ -12,10 +12,18 @@ import jdk.management.VirtualThreadSchedulerMXBean;
  * 0111
  */
 final class SpareCarriers implements AutoCloseable {
-    /** A stall lasts for two such intervals before a carrier is added. */
     private static final Duration BUSY_CHECK = Duration.ofMillis(10);
 
     private static final Duration IDLE_CHECK = Duration.ofMillis(50);
+
+    /** A carrier is added once the process has computed for this long without progress. */
+    private static final Duration STALL = Duration.ofMillis(20);
+
+    /**
+     * Carriers that do not compute are blocked, or wait for a core. More of them help only in the
+     * first case, and make the second worse, so such a stall must last much longer.
+     */
+    private static final Duration IDLE_STALL = Duration.ofMillis(500);
 
     /** After this time without a stall, one is taken back, or long requests would keep it busy. */
     private static final Duration KEPT = Duration.ofSeconds(1);
@@ -47,7 +55,8 @@ final class SpareCarriers implements AutoCloseable {
 
     private void watch() {
         long seen = 0;
-        int stalledChecks = 0;
+        long stalledSince = System.nanoTime();
+        long usedBefore = Scheduler.SYSTEM.getProcessCpuTime();
         long lastChange = System.nanoTime();
         while (!Thread.currentThread().isInterrupted()) {
             boolean areAllTaken =
@@ -58,8 +67,17 @@ final class SpareCarriers implements AutoCloseable {
             boolean isStalled =
                     areAllTaken && now == seen && SCHEDULER.getQueuedVirtualThreadCount() > 0;
             seen = now;
-            stalledChecks = isStalled ? stalledChecks + 1 : 0;
-            if (stalledChecks >= 2 && added < MOST) {
+            long used = Scheduler.SYSTEM.getProcessCpuTime();
+            if (!isStalled) {
+                stalledSince = System.nanoTime();
+                usedBefore = used;
+            }
+            boolean isDue =
+                    used - usedBefore >= STALL.toNanos()
+                            || System.nanoTime() - stalledSince >= IDLE_STALL.toNanos();
+            if (isStalled && isDue && added < MOST) {
+                stalledSince = System.nanoTime();
+                usedBefore = used;
                 change(1);
                 lastChange = System.nanoTime();
             } else if (added > 0 && System.nanoTime() - lastChange > KEPT.toNanos()) {
