@@ -17,6 +17,9 @@ final class Rounds implements AutoCloseable {
 
     private static final Duration IDLING = Duration.ofMillis(400);
 
+    /** The compilers work in bursts, so one calm round proves nothing. */
+    private static final int SETTLED_ROUNDS = 4;
+
     private static final double BUSY_CORES = 0.3;
 
     private static final Duration UNTIL_REST = Duration.ofMinutes(30);
@@ -86,12 +89,21 @@ final class Rounds implements AutoCloseable {
     }
 
     private void warmUp(Instant end) throws IOException, InterruptedException {
+        Map<Subject, List<Figures>> recent = new HashMap<>();
         while (true) {
             Instant begin = Instant.now();
             boolean isSettled = true;
             boolean hasSupply = true;
             for (Entrant it : entrants) {
-                isSettled &= round(it).isSettled() && it.work.isWarm();
+                List<Figures> last = recent.computeIfAbsent(it.subject, _ -> new ArrayList<>());
+                last.add(round(it));
+                if (last.size() > SETTLED_ROUNDS) {
+                    last.removeFirst();
+                }
+                isSettled &=
+                        last.size() == SETTLED_ROUNDS
+                                && last.stream().allMatch(Figures::isSettled)
+                                && it.work.isWarm();
                 hasSupply &= it.work.lastsFor(1 + measured);
             }
             Duration rest = Duration.between(begin, Instant.now()).multipliedBy(1L + measured);
