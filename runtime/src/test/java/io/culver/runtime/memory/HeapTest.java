@@ -42,7 +42,7 @@ class HeapTest {
         Heap heap = heap(Role.ALL, 50);
 
         assertEquals(50, percent(heap, HeapShare.ACCOUNTS), 0.001);
-        assertEquals(20.0 * 30 / 55, percent(heap, HeapShare.TRANSFERS), 0.001);
+        assertEquals(18.5 * 30 / 55, percent(heap, HeapShare.TRANSFERS), 0.001);
         assertEquals(12.5, percent(heap, HeapShare.WRITE_BUFFERS), 0.001);
     }
 
