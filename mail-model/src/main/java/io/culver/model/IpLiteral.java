@@ -20,12 +20,9 @@ public final class IpLiteral {
     /** Empty if the text is no address. Host names are not looked up. */
     public static Optional<InetAddress> parse(String text) {
         Matcher form = FORM.matcher(text);
-        try {
-            return form.matches()
-                    ? Optional.of(InetAddress.ofLiteral(form.group(1)))
-                    : Optional.empty();
-        } catch (IllegalArgumentException malformed) {
+        if (!form.matches()) {
             return Optional.empty();
         }
+        return Optionals.ifValid(() -> InetAddress.ofLiteral(form.group(1)));
     }
 }

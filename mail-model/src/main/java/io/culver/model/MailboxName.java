@@ -130,11 +130,7 @@ public record MailboxName(String value) implements Comparable<MailboxName> {
      * The name below this one that sorts first; empty if this is too long or too deep to have any.
      */
     public Optional<MailboxName> leastChild() {
-        try {
-            return Optional.of(new MailboxName(value + SEPARATOR + LEAST.value));
-        } catch (IllegalArgumentException _) {
-            return Optional.empty();
-        }
+        return Optionals.ifValid(() -> new MailboxName(value + SEPARATOR + LEAST.value));
     }
 
     /** Whether this lies below {@code other} in the hierarchy, at any depth. */

@@ -2,6 +2,7 @@ package io.culver.proto;
 
 import com.google.protobuf.ByteString;
 import io.culver.model.LoginName;
+import io.culver.model.Optionals;
 import io.culver.model.Origin;
 import io.culver.proto.model.v1.ModelProto;
 import io.culver.proto.model.v1.ModelProto.Origin.Kind;
@@ -75,11 +76,7 @@ public final class OriginCodec {
     }
 
     private static Optional<LoginName> caller(String name) {
-        try {
-            return name.isEmpty() ? Optional.empty() : Optional.of(new LoginName(name));
-        } catch (IllegalArgumentException malformed) {
-            return Optional.empty();
-        }
+        return name.isEmpty() ? Optional.empty() : Optionals.ifValid(() -> new LoginName(name));
     }
 
     private static Optional<InetAddress> address(ByteString octets) {

@@ -6,6 +6,7 @@ import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.MailboxName;
+import io.culver.model.Optionals;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -111,12 +112,7 @@ public final class NewNames {
 
     /** Whether there can be mailbox names with this login name in them. */
     public static boolean canShare(LoginName login) {
-        try {
-            var _ = new MailboxName(login.value());
-            return true;
-        } catch (IllegalArgumentException _) {
-            return false;
-        }
+        return Optionals.ifValid(() -> new MailboxName(login.value())).isPresent();
     }
 
     /** Checks any name, so that two names that differ do not look the same. */

@@ -17,6 +17,7 @@ import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Octets;
+import io.culver.model.Optionals;
 import io.culver.model.login.Identity;
 import io.culver.model.login.LoginAttempt;
 import io.culver.model.login.LoginDelay;
@@ -176,12 +177,10 @@ public final class DirectoryGrpcService extends DirectoryGrpc.DirectoryImplBase 
 
     /** The day's first one stores a key. It only saves a hash, so no login fails for it. */
     private Optional<Octets> reminderOf(Octets verified) {
-        try {
-            return Optional.of(grants.reminders().seal(verified));
-        } catch (MailException failure) {
-            failure.rethrowUnless(MailError.UNAVAILABLE, MailError.OUTCOME_UNKNOWN);
-            return Optional.empty();
-        }
+        return Optionals.unless(
+                MailError.UNAVAILABLE,
+                MailError.OUTCOME_UNKNOWN,
+                () -> grants.reminders().seal(verified));
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.culver.accounts.history.LoginHistory;
 import io.culver.accounts.login.Authenticator;
 import io.culver.accounts.session.MtaLogins;
 import io.culver.accounts.throttle.Throttle;
+import io.culver.model.Optionals;
 import io.culver.model.login.Identity;
 import io.culver.model.login.LoginAttempt;
 import io.culver.model.login.LoginDelay;
@@ -79,11 +80,7 @@ public final class SubmissionGrpcService extends SubmissionGrpc.SubmissionImplBa
 
     /** Postfix writes {@code unknown} if it has none. */
     private static Optional<InetAddress> address(String text) {
-        try {
-            return Optional.of(InetAddress.ofLiteral(text.replaceFirst("%.*", "")));
-        } catch (IllegalArgumentException _) {
-            return Optional.empty();
-        }
+        return Optionals.ifValid(() -> InetAddress.ofLiteral(text.replaceFirst("%.*", "")));
     }
 
     @Override

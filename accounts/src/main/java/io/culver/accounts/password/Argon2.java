@@ -2,6 +2,7 @@ package io.culver.accounts.password;
 
 import io.culver.accounts.store.PasswordHash;
 import io.culver.model.DataSize;
+import io.culver.model.Optionals;
 import io.culver.model.Secret;
 import java.lang.ref.SoftReference;
 import java.security.MessageDigest;
@@ -76,12 +77,8 @@ final class Argon2 {
 
     /** The salt of an Argon2 hash, if it is as good as a new one. */
     static Optional<byte[]> saltOf(PasswordHash stored) {
-        try {
-            return Optional.of(PhcString.parse(stored.phc()).salt())
-                    .filter(it -> it.length >= SALT_OCTETS);
-        } catch (IllegalArgumentException _) {
-            return Optional.empty();
-        }
+        return Optionals.ifValid(() -> PhcString.parse(stored.phc()).salt())
+                .filter(it -> it.length >= SALT_OCTETS);
     }
 
     static PasswordVerifier verifier(PhcString expected) {

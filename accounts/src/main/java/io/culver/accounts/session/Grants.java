@@ -13,6 +13,7 @@ import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Octets;
+import io.culver.model.Optionals;
 import io.culver.model.login.Identity;
 import io.culver.model.login.SessionFilter;
 import io.culver.model.time.Clocks;
@@ -171,12 +172,9 @@ public final class Grants {
      * @param frontEnd the name in its certificate; if that is empty, nothing is checked
      */
     public Optional<Grant> read(Octets token, String frontEnd) {
-        try {
-            return Optional.of(frontEnd.isEmpty() ? decode(token) : check(token, frontEnd));
-        } catch (MailException invalid) {
-            invalid.rethrowUnless(MailError.PERMISSION_DENIED);
-            return Optional.empty();
-        }
+        return Optionals.unless(
+                MailError.PERMISSION_DENIED,
+                () -> frontEnd.isEmpty() ? decode(token) : check(token, frontEnd));
     }
 
     /**

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.culver.imap.protocol.Reply;
 import io.culver.imap.protocol.Responder;
+import io.culver.model.Optionals;
 import java.util.Base64;
 import java.util.Optional;
 
@@ -36,13 +37,7 @@ interface SaslResponse extends Reply.Continuation {
 
     /** Empty if the text is not canonical base64. */
     static Optional<byte[]> decode(String base64) {
-        try {
-            byte[] octets = Base64.getDecoder().decode(base64);
-            return Base64.getEncoder().encodeToString(octets).equals(base64)
-                    ? Optional.of(octets)
-                    : Optional.empty();
-        } catch (IllegalArgumentException notBase64) {
-            return Optional.empty();
-        }
+        return Optionals.ifValid(() -> Base64.getDecoder().decode(base64))
+                .filter(octets -> Base64.getEncoder().encodeToString(octets).equals(base64));
     }
 }

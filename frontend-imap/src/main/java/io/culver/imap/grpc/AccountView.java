@@ -12,6 +12,7 @@ import io.culver.model.MailboxName;
 import io.culver.model.MailboxSnapshot;
 import io.culver.model.MailboxStatus;
 import io.culver.model.MessageRows;
+import io.culver.model.Optionals;
 import io.culver.model.SearchCriteria;
 import io.culver.model.SearchedMailbox;
 import io.culver.model.UidSet;
@@ -154,11 +155,7 @@ record AccountView(AccountUse use, String prefix) {
      * The name below which all mailboxes of another user are; empty if none of theirs can be shown.
      */
     Optional<MailboxName> root() {
-        try {
-            return Optional.of(new MailboxName(quotaRoot()));
-        } catch (IllegalArgumentException _) {
-            return Optional.empty();
-        }
+        return Optionals.ifValid(() -> new MailboxName(quotaRoot()));
     }
 
     /** All mailboxes of an account share one quota root. RFC 9208 §3.1 */
@@ -214,11 +211,7 @@ record AccountView(AccountUse use, String prefix) {
     }
 
     private Optional<MailboxName> shown(MailboxName stored) {
-        try {
-            return Optional.of(toShown(stored));
-        } catch (IllegalArgumentException _) {
-            return Optional.empty();
-        }
+        return Optionals.ifValid(() -> toShown(stored));
     }
 
     MailboxStatus show(MailboxStatus it) {

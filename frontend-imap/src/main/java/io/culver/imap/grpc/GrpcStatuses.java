@@ -2,17 +2,15 @@ package io.culver.imap.grpc;
 
 import io.culver.imap.limits.FrontendLimits;
 import io.culver.model.MailError;
-import io.culver.model.MailException;
 import io.culver.model.MailboxName;
 import io.culver.model.MailboxStatus;
+import io.culver.model.Optionals;
 import io.culver.proto.MailboxCodec;
 import io.culver.proto.mailbox.v1.StatusRequest;
 import io.culver.proto.mailbox.v1.StatusResponse;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.function.Supplier;
 
 /** Reads the status of an account's mailboxes. */
 record GrpcStatuses(AccountCalls account) {
@@ -38,22 +36,18 @@ record GrpcStatuses(AccountCalls account) {
         StatusRequest.Builder request = request();
         names.forEach(it -> request.addNames(account.view().toStored(it).value()));
         List<StatusResponse.Found> found =
-                ifReadable(() -> call(request)).map(StatusResponse::getFoundList).orElse(List.of());
+                Optionals.unless(
+                                MailError.NO_SUCH_MAILBOX,
+                                MailError.PERMISSION_DENIED,
+                                () -> call(request))
+                        .map(StatusResponse::getFoundList)
+                        .orElse(List.of());
         for (int i = 0; i < found.size(); i++) {
             if (found.get(i).hasStatus()) {
                 all.put(
                         names.get(i),
                         account.view().show(MailboxCodec.decode(found.get(i).getStatus())));
             }
-        }
-    }
-
-    private static <T> Optional<T> ifReadable(Supplier<T> read) {
-        try {
-            return Optional.of(read.get());
-        } catch (MailException refusal) {
-            refusal.rethrowUnless(MailError.NO_SUCH_MAILBOX, MailError.PERMISSION_DENIED);
-            return Optional.empty();
         }
     }
 

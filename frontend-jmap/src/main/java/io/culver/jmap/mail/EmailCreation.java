@@ -14,6 +14,7 @@ import io.culver.jmap.message.EmailKeywords;
 import io.culver.model.Flags;
 import io.culver.model.InternalDate;
 import io.culver.model.MailboxId;
+import io.culver.model.Optionals;
 import io.culver.model.Span;
 import io.culver.model.email.EmailRow;
 import io.culver.model.email.NewEmail;
@@ -184,12 +185,7 @@ record EmailCreation(MailCall call, EmailChanges changes) {
     }
 
     private static boolean isStorable(Instant time) {
-        try {
-            var _ = InternalDate.of(time);
-            return true;
-        } catch (IllegalArgumentException _) {
-            return false;
-        }
+        return Optionals.ifValid(() -> InternalDate.of(time)).isPresent();
     }
 
     private ObjectNode add(NewEmail place, OctetWriter message) {

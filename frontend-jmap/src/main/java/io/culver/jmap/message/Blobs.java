@@ -15,6 +15,7 @@ import io.culver.model.Computing;
 import io.culver.model.EmailId;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
+import io.culver.model.Optionals;
 import io.culver.model.Span;
 import io.culver.model.email.EmailRow;
 import io.culver.model.email.Piecewise;
@@ -194,12 +195,9 @@ public final class Blobs {
     }
 
     private static Optional<BodyPart> structure(AccountEmails account, EmailRow email) {
-        try {
-            return Optional.of(new EmailContents(account, List.of(email)).structure(email));
-        } catch (MailException failure) {
-            failure.rethrowUnless(MailError.NO_SUCH_MESSAGE);
-            return Optional.empty();
-        }
+        return Optionals.unless(
+                MailError.NO_SUCH_MESSAGE,
+                () -> new EmailContents(account, List.of(email)).structure(email));
     }
 
     private static Optional<DecodedPart> part(BodyPart message, int number) {

@@ -3,7 +3,7 @@ package io.culver.lmtp.grpc;
 import io.culver.model.AccountId;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
-import io.culver.model.MailException;
+import io.culver.model.Optionals;
 import io.culver.proto.IdCodec;
 import io.culver.proto.client.CallLimits;
 import io.culver.proto.client.Calls;
@@ -63,11 +63,7 @@ record SenderCalls(Nodes nodes, Calls calls) {
     }
 
     private static Optional<LoginName> nameOf(String address) {
-        try {
-            return Optional.of(new LoginName(address));
-        } catch (IllegalArgumentException _) {
-            return Optional.empty();
-        }
+        return Optionals.ifValid(() -> new LoginName(address));
     }
 
     private Optional<FindRecipientResponse> find(LoginName address, boolean withSenders) {
@@ -78,13 +74,10 @@ record SenderCalls(Nodes nodes, Calls calls) {
                         .setForSending(withSenders)
                         .build();
         var directory = DirectoryGrpc.newBlockingStub(nodes.ofKey(address.value()));
-        try {
-            return Optional.of(
-                    calls.read(
-                            () -> Calls.within(CallLimits.CALL, directory).findRecipient(request)));
-        } catch (MailException refusal) {
-            refusal.rethrowUnless(MailError.NO_SUCH_ACCOUNT);
-            return Optional.empty();
-        }
+        return Optionals.unless(
+                MailError.NO_SUCH_ACCOUNT,
+                () ->
+                        calls.read(() ->
+                                Calls.within(CallLimits.CALL, directory).findRecipient(request)));
     }
 }

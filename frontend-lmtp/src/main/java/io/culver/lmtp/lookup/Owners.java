@@ -4,6 +4,7 @@ import io.culver.lmtp.protocol.MailAddress;
 import io.culver.model.AccountId;
 import io.culver.model.LoginName;
 import io.culver.model.MailException;
+import io.culver.model.Optionals;
 import io.culver.model.Undelivered;
 import java.util.List;
 import java.util.Optional;
@@ -72,12 +73,8 @@ public interface Owners {
     /** Empty if nobody can have such an address. */
     static Optional<LoginName> nameOf(String address) {
         boolean isHalfQuoted = address.lastIndexOf('"') == 0;
-        try {
-            return Optional.of(
-                    new LoginName(isHalfQuoted ? address : new MailAddress(address).name()));
-        } catch (IllegalArgumentException invalid) {
-            return Optional.empty();
-        }
+        return Optionals.ifValid(
+                () -> new LoginName(isHalfQuoted ? address : new MailAddress(address).name()));
     }
 
     /** Records that a message was not stored. Never fails. */

@@ -12,6 +12,7 @@ import io.culver.model.Cause;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
+import io.culver.model.Optionals;
 import io.culver.runtime.Parallel;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -105,10 +106,6 @@ final class RecipientLookups {
     }
 
     private static Optional<LoginName> loginName(String text) {
-        try {
-            return Optional.of(new LoginName(text));
-        } catch (IllegalArgumentException e) {
-            return Optional.empty(); // no account can have such a name
-        }
+        return Optionals.ifValid(() -> new LoginName(text)); // no account can have such a name
     }
 }

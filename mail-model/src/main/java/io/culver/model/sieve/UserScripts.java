@@ -6,6 +6,7 @@ import io.culver.model.AnnotationName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Octets;
+import io.culver.model.Optionals;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
@@ -92,11 +93,7 @@ public record UserScripts(
     }
 
     private static Optional<ScriptName> name(String text) {
-        try {
-            return Optional.of(new ScriptName(text));
-        } catch (IllegalArgumentException e) {
-            return Optional.empty();
-        }
+        return Optionals.ifValid(() -> new ScriptName(text));
     }
 
     private static String text(Octets value) {

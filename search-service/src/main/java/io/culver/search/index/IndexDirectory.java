@@ -2,6 +2,7 @@ package io.culver.search.index;
 
 import io.culver.file.PrivateFiles;
 import io.culver.model.AccountId;
+import io.culver.model.Optionals;
 import java.io.Closeable;
 import java.io.EOFException;
 import java.io.FileNotFoundException;
@@ -85,12 +86,8 @@ final class IndexDirectory implements Closeable {
 
     private static Optional<AccountId> account(Path path) {
         String name = path.getFileName().toString();
-        try {
-            var account = new AccountId(UUID.fromString(name));
-            return account.toString().equals(name) ? Optional.of(account) : Optional.empty();
-        } catch (IllegalArgumentException _) {
-            return Optional.empty();
-        }
+        return Optionals.ifValid(() -> new AccountId(UUID.fromString(name)))
+                .filter(account -> account.toString().equals(name));
     }
 
     /**

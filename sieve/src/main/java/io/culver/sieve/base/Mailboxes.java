@@ -5,6 +5,7 @@ import static java.util.regex.Matcher.quoteReplacement;
 
 import io.culver.model.MailboxName;
 import io.culver.model.NameForm;
+import io.culver.model.Optionals;
 import io.culver.sieve.delivery.Account;
 import java.util.Base64;
 import java.util.List;
@@ -52,12 +53,8 @@ public final class Mailboxes {
     }
 
     private static Optional<String> decoded(String name) {
-        try {
-            return Optional.of(
-                    SHIFTED.matcher(name).replaceAll(it -> quoteReplacement(text(it.group(1)))));
-        } catch (IllegalArgumentException notBase64) {
-            return Optional.empty();
-        }
+        return Optionals.ifValid(
+                () -> SHIFTED.matcher(name).replaceAll(it -> quoteReplacement(text(it.group(1)))));
     }
 
     private static String text(String shifted) {
@@ -72,10 +69,6 @@ public final class Mailboxes {
     }
 
     private static Optional<MailboxName> named(String name, NameForm form) {
-        try {
-            return Optional.of(form.toStored(name));
-        } catch (IllegalArgumentException e) {
-            return Optional.empty();
-        }
+        return Optionals.ifValid(() -> form.toStored(name));
     }
 }

@@ -1,6 +1,7 @@
 package io.culver.sieve.extension;
 
 import io.culver.mime.EncodedWords;
+import io.culver.model.Optionals;
 import io.culver.model.sieve.MailLines;
 import io.culver.sieve.delivery.Action;
 import io.culver.sieve.delivery.Action.Notify.Field;
@@ -146,12 +147,7 @@ public final class NotifyExtension implements Grammar.Extension {
     }
 
     private static boolean isValid(Run run, Template uri) {
-        try {
-            var _ = MailtoUri.parse(paid(run, uri));
-            return true;
-        } catch (IllegalArgumentException _) {
-            return false;
-        }
+        return Optionals.ifValid(() -> MailtoUri.parse(paid(run, uri))).isPresent();
     }
 
     private static MailtoUri uri(String text, Function<String, SieveException> error) {

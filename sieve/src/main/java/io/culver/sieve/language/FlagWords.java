@@ -2,9 +2,9 @@ package io.culver.sieve.language;
 
 import io.culver.model.Flag;
 import io.culver.model.Flags;
+import io.culver.model.Optionals;
 import io.culver.sieve.syntax.SieveLimits;
 import java.util.List;
-import java.util.Optional;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -28,7 +28,11 @@ public final class FlagWords {
     /** The flags of one string. */
     public static Flags flags(Run run, String text) {
         run.spend(text.length());
-        Flags flags = Flags.copyOf(words(text).flatMap(word -> flag(word).stream()).toList());
+        Flags flags =
+                Flags.copyOf(
+                        words(text)
+                                .flatMap(word -> Optionals.ifValid(() -> Flag.of(word)).stream())
+                                .toList());
         check(run, flags.size());
         return flags;
     }
@@ -44,13 +48,5 @@ public final class FlagWords {
     /** The words of a string. */
     public static Stream<String> words(String text) {
         return SPACE.splitAsStream(text).filter(word -> !word.isEmpty());
-    }
-
-    private static Optional<Flag> flag(String word) {
-        try {
-            return Optional.of(Flag.of(word));
-        } catch (IllegalArgumentException e) {
-            return Optional.empty();
-        }
     }
 }

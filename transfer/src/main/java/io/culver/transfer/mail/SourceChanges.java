@@ -5,9 +5,9 @@ import io.culver.model.Flag;
 import io.culver.model.FlagChange;
 import io.culver.model.Flags;
 import io.culver.model.MailError;
-import io.culver.model.MailException;
 import io.culver.model.MailboxName;
 import io.culver.model.MailboxSnapshot;
+import io.culver.model.Optionals;
 import io.culver.model.Uid;
 import io.culver.model.UidSet;
 import io.culver.transfer.grpc.AccountMail;
@@ -106,12 +106,8 @@ public final class SourceChanges {
 
     /** Empty if the owner has deleted or renamed the mailbox. */
     private Optional<MailboxSnapshot> open(String folder) {
-        try {
-            return Optional.of(mail.open(folders.mailbox(folder)));
-        } catch (MailException e) {
-            e.rethrowUnless(MailError.NO_SUCH_MAILBOX);
-            return Optional.empty();
-        }
+        return Optionals.unless(
+                MailError.NO_SUCH_MAILBOX, () -> mail.open(folders.mailbox(folder)));
     }
 
     /** Pairs wanted items with messages of the same content. Each message is used once. */

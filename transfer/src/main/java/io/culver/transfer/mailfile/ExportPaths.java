@@ -1,6 +1,7 @@
 package io.culver.transfer.mailfile;
 
 import io.culver.file.PrivateFiles;
+import io.culver.model.Optionals;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -110,11 +111,7 @@ final class ExportPaths {
     }
 
     private Optional<Path> path(String place) {
-        try {
-            return Optional.of(resolve(place));
-        } catch (IllegalArgumentException notAName) {
-            return Optional.empty();
-        }
+        return Optionals.ifValid(() -> resolve(place));
     }
 
     /**

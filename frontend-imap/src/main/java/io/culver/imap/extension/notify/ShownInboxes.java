@@ -6,6 +6,7 @@ import io.culver.imap.protocol.State;
 import io.culver.model.ListedMailbox;
 import io.culver.model.MailboxName;
 import io.culver.model.NameForm;
+import io.culver.model.Optionals;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -37,11 +38,7 @@ final class ShownInboxes {
     }
 
     private boolean isSuchInbox(String shown) {
-        try {
-            return form.hasOtherChildren(form.toStored(shown));
-        } catch (IllegalArgumentException onlyLevel) {
-            return false;
-        }
+        return Optionals.ifValid(() -> form.hasOtherChildren(form.toStored(shown))).orElse(false);
     }
 
     /**

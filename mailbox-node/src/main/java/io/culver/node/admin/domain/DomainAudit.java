@@ -8,6 +8,7 @@ import io.culver.model.GroupName;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
+import io.culver.model.Optionals;
 import io.culver.model.time.Clocks;
 import io.culver.node.admin.mailbox.ShareMailbox;
 import io.culver.node.frame.api.Audit;
@@ -170,11 +171,9 @@ public record DomainAudit(Registry registry, HostedDomains domains, Clock clock)
     }
 
     private static Optional<LoginName> name(String text) {
-        try {
-            return Optional.of(text).filter(it -> !it.isEmpty()).map(LoginName::new);
-        } catch (IllegalArgumentException _) {
-            return Optional.empty(); // such as a receiver
-        }
+        return Optionals.ifValid(() -> text)
+                .filter(it -> !it.isEmpty())
+                .map(LoginName::new); // such as a receiver
     }
 
     /** Deletes the old lines of all domains, and calls {@code between} before each domain. */

@@ -8,6 +8,7 @@ import io.culver.model.EmailId;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Octets;
+import io.culver.model.Optionals;
 import io.culver.node.feature.bucket.domain.Label;
 import io.culver.node.feature.bucket.domain.Parcel;
 import java.util.Collection;
@@ -68,12 +69,7 @@ public final class ParcelBlobs implements BlobStore {
     }
 
     private Optional<Octets> row(AccountId account, BlobId blob, int chunk) {
-        try {
-            return Optional.of(rows.get(account, blob, chunk));
-        } catch (MailException failure) {
-            failure.rethrowUnless(MailError.NO_SUCH_MESSAGE);
-            return Optional.empty();
-        }
+        return Optionals.unless(MailError.NO_SUCH_MESSAGE, () -> rows.get(account, blob, chunk));
     }
 
     /** A single message that the buckets have lost fails with {@code CORRUPTION}. */

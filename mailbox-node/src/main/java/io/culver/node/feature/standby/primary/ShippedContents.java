@@ -10,8 +10,8 @@ import io.culver.model.AccountId;
 import io.culver.model.BlobId;
 import io.culver.model.EmailId;
 import io.culver.model.MailError;
-import io.culver.model.MailException;
 import io.culver.model.Octets;
+import io.culver.model.Optionals;
 import io.culver.node.feature.transfer.move.AccountPart;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -80,11 +80,6 @@ public record ShippedContents(MessageStore metas, BlobStore blobs) {
     }
 
     private static <T> Optional<T> unlessLost(Supplier<T> read) {
-        try {
-            return Optional.of(read.get());
-        } catch (MailException failure) {
-            failure.rethrowUnless(MailError.CORRUPTION, MailError.NO_SUCH_MESSAGE);
-            return Optional.empty();
-        }
+        return Optionals.unless(MailError.CORRUPTION, MailError.NO_SUCH_MESSAGE, read);
     }
 }

@@ -9,6 +9,7 @@ import io.culver.model.AclIdentifier;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
+import io.culver.model.Optionals;
 import io.culver.model.UidSet;
 import io.culver.node.feature.transfer.follow.FollowRun;
 import io.culver.node.feature.transfer.follow.FollowedAccounts;
@@ -129,12 +130,7 @@ public final class FollowingGrpcService extends FollowingGrpc.FollowingImplBase 
 
         /** Absent for the owner, who always has all rights. */
         private Optional<AclIdentifier> identifier(AccountId owner, LoginName name) {
-            try {
-                return Optional.of(identifiers.find(owner, name));
-            } catch (MailException refusal) {
-                refusal.rethrowUnless(MailError.CANNOT);
-                return Optional.empty();
-            }
+            return Optionals.unless(MailError.CANNOT, () -> identifiers.find(owner, name));
         }
 
         private void take(FollowRequest request, FollowRun begun) {

@@ -26,6 +26,7 @@ import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.ModSeq;
 import io.culver.model.Octets;
+import io.culver.model.Optionals;
 import io.culver.node.frame.record.AccountRecord;
 import io.culver.node.frame.record.AccountRecords;
 import io.culver.node.frame.record.DeclaredRows;
@@ -318,7 +319,7 @@ public final class AccountReader {
     private void readObjects(AccountId account, Set<ObjectId> known, Consumer<AccountPart> out) {
         for (ObjectId id : store.snapshots().list(account)) {
             if (!known.contains(id)) {
-                readObject(account, id)
+                Optionals.unless(MailError.CORRUPTION, () -> store.snapshots().get(account, id))
                         .ifPresent(it -> out.accept(new AccountPart.CheckpointObject(id, it)));
             }
         }
@@ -333,16 +334,6 @@ public final class AccountReader {
         } catch (MailException failure) {
             failure.rethrowUnless(MailError.CORRUPTION);
             return Optional.of(failure);
-        }
-    }
-
-    /** Absent if the object was deleted, as no checkpoint needs it any more. */
-    private Optional<Octets> readObject(AccountId account, ObjectId id) {
-        try {
-            return Optional.of(store.snapshots().get(account, id));
-        } catch (MailException failure) {
-            failure.rethrowUnless(MailError.CORRUPTION);
-            return Optional.empty();
         }
     }
 
