@@ -1,7 +1,6 @@
 package io.culver.runtime;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import io.culver.model.MailException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,7 +10,6 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 
 /**
  * A hedged request: it asks several sources for the same thing, each on a thread of its own. The
@@ -48,16 +46,13 @@ public final class Race<T> implements AutoCloseable {
     /** Waits until a request has a result or all have ended. False if this time passes first. */
     public boolean endsWithin(Duration most) {
         long end = System.nanoTime() + most.toNanos();
-        try {
-            while (!requests.stream().allMatch(Future::isDone) && winner().isEmpty()) {
-                if (!endings.tryAcquire(end - System.nanoTime(), TimeUnit.NANOSECONDS)) {
-                    return false;
-                }
+        while (!requests.stream().allMatch(Future::isDone) && winner().isEmpty()) {
+            Duration left = Duration.ofNanos(end - System.nanoTime());
+            if (!Waits.withinOrFail(left, endings::tryAcquire)) {
+                return false;
             }
-            return true;
-        } catch (InterruptedException _) {
-            throw MailException.interrupted();
         }
+        return true;
     }
 
     /**

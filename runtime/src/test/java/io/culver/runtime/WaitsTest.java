@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.culver.model.MailException;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.Semaphore;
@@ -30,6 +32,9 @@ class WaitsTest {
 
         assertFalse(Waits.within(ENDLESS, permits::tryAcquire));
         assertThrows(CancellationException.class, () -> Waits.acquire(permits));
+        assertFalse(Waits.until(permits::acquire));
+        assertThrows(IOException.class, () -> Waits.until(permits::acquire, IOException::new));
+        assertThrows(MailException.class, () -> Waits.withinOrFail(ENDLESS, permits::tryAcquire));
         Waits.pause(ENDLESS);
 
         assertTrue(Thread.interrupted());

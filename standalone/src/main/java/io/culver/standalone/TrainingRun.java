@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.culver.model.LoginName;
 import io.culver.model.Secret;
+import io.culver.runtime.Waits;
 import io.culver.sample.MailGenerator;
 import io.culver.standalone.administration.AdministrationClient;
 import io.culver.standalone.command.DemoAccident;
@@ -22,7 +23,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
-import java.util.concurrent.TimeUnit;
 import org.apache.commons.io.file.PathUtils;
 
 /**
@@ -102,12 +102,7 @@ public final class TrainingRun {
         List<String> command = new ArrayList<>(commands);
         command.addAll(List.of(data.toString(), account, file.toString()));
         Process process = new ProcessBuilder(command).inheritIO().start();
-        try {
-            boolean _ = process.waitFor(COMMAND_MINUTES, TimeUnit.MINUTES);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        } finally {
-            process.destroyForcibly();
-        }
+        Waits.within(Duration.ofMinutes(COMMAND_MINUTES), process::waitFor);
+        process.destroyForcibly();
     }
 }

@@ -4,6 +4,7 @@ import io.culver.accounts.limits.AccountLimit;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.runtime.Parallel;
+import io.culver.runtime.Waits;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -103,11 +104,7 @@ final class HashingPool implements AutoCloseable {
     }
 
     private <T> T onCore(Callable<T> work) throws Exception {
-        try {
-            cores.acquire();
-        } catch (InterruptedException _) {
-            throw stopping();
-        }
+        Waits.until(cores::acquire, HashingPool::stopping);
         try {
             return work.call();
         } finally {

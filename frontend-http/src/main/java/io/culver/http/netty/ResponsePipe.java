@@ -3,6 +3,7 @@ package io.culver.http.netty;
 import io.culver.http.web.Response;
 import io.culver.model.Octets;
 import io.culver.runtime.RequestContext;
+import io.culver.runtime.Waits;
 import io.culver.runtime.memory.TransferClient;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFutureListener;
@@ -79,10 +80,9 @@ final class ResponsePipe extends InputStream {
         client.count(octets.size());
         client.beginWait();
         try {
-            pieces.put(octets);
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-            throw new InterruptedIOException("the client has gone");
+            Waits.until(
+                    () -> pieces.put(octets),
+                    () -> new InterruptedIOException("the client has gone"));
         } finally {
             client.endWait(); // a client that has lost its leases is being disconnected
         }
@@ -97,12 +97,7 @@ final class ResponsePipe extends InputStream {
     @Override
     public int read(byte[] octets, int offset, int length) throws IOException {
         if (!piece.hasRemaining() && !isOver) {
-            try {
-                piece = pieces.take().asReadOnlyBuffer();
-            } catch (InterruptedException _) {
-                Thread.currentThread().interrupt();
-                throw new InterruptedIOException();
-            }
+            piece = Waits.take(pieces::take, InterruptedIOException::new).asReadOnlyBuffer();
         }
         if (!piece.hasRemaining()) {
             close();

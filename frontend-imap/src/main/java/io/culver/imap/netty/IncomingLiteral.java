@@ -9,6 +9,7 @@ import io.culver.imap.session.DisconnectedException;
 import io.culver.imap.wire.Frame;
 import io.culver.imap.wire.LiteralStream;
 import io.culver.model.DataSize;
+import io.culver.runtime.Waits;
 import io.culver.runtime.memory.TransferClient;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -155,11 +156,8 @@ final class IncomingLiteral implements LiteralStream {
                     hits.count(ClientLimit.STALL);
                     throw new DisconnectedException("client has stopped sending a literal");
                 }
-                changed.await();
+                Waits.until(changed::await, () -> new DisconnectedException("interrupted"));
             }
-        } catch (InterruptedException stopped) {
-            Thread.currentThread().interrupt();
-            throw new DisconnectedException("interrupted");
         } finally {
             isAwaited = false;
             isEnded = !client.endWait();

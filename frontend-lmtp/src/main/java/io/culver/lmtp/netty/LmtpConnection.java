@@ -4,6 +4,7 @@ import io.culver.lmtp.limits.LmtpLimits;
 import io.culver.lmtp.protocol.Reply;
 import io.culver.lmtp.session.ClientConnection;
 import io.culver.lmtp.session.SessionEndedException;
+import io.culver.runtime.Waits;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
@@ -200,12 +201,7 @@ final class LmtpConnection extends ChannelInboundHandlerAdapter implements Clien
         if (received.isEmpty()) {
             channel.read();
         }
-        try {
-            return received.take();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw SessionEndedException.disconnected();
-        }
+        return Waits.take(received::take, SessionEndedException::disconnected);
     }
 
     @Override

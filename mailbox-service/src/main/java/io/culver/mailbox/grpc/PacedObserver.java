@@ -3,6 +3,7 @@ package io.culver.mailbox.grpc;
 import com.google.protobuf.MessageLite;
 import io.culver.mailbox.limits.MailboxLimit;
 import io.culver.mailbox.limits.WorkLimits;
+import io.culver.runtime.Waits;
 import io.culver.runtime.memory.Lease;
 import io.culver.runtime.memory.TransferClient;
 import io.culver.runtime.memory.TransferMemory;
@@ -99,11 +100,8 @@ final class PacedObserver<R> {
                 if (hasLostLease) {
                     throw MailboxLimit.TRANSFER_MEMORY.refusal(Workload.QUEUE);
                 }
-                changed.await();
+                Waits.until(changed::await, PacedObserver::cancelled);
             }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw cancelled();
         } finally {
             lock.unlock();
         }

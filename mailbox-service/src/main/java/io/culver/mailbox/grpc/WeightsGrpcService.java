@@ -25,6 +25,7 @@ import io.culver.proto.routing.Routes;
 import io.culver.proto.routing.Weight;
 import io.culver.proto.server.Unary;
 import io.culver.proto.trust.Caller;
+import io.culver.runtime.Waits;
 import io.grpc.Attributes;
 import io.grpc.Context;
 import io.grpc.Contexts;
@@ -170,11 +171,7 @@ public final class WeightsGrpcService extends WeightsGrpc.WeightsImplBase {
                 deadline == null
                         ? CallLimits.CALL.toNanos()
                         : deadline.timeRemaining(TimeUnit.NANOSECONDS);
-        try {
-            accounts.load(ids, System.nanoTime() + nanos);
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-        }
+        Waits.until(() -> accounts.load(ids, System.nanoTime() + nanos));
         Unary.answer(response, PreloadResponse.getDefaultInstance());
     }
 }

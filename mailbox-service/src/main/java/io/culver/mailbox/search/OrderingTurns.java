@@ -6,13 +6,12 @@ import io.culver.mailbox.limits.MailboxLimit;
 import io.culver.mailbox.limits.OrderingLimits;
 import io.culver.model.AccountId;
 import io.culver.model.DataSize;
-import io.culver.model.MailException;
+import io.culver.runtime.Waits;
 import io.culver.runtime.schedule.Step;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Bounds the heap and the cores that SORT and THREAD take. An account has one small command and one
@@ -53,15 +52,6 @@ final class OrderingTurns {
         return turn;
     }
 
-    /** Takes a turn; false if none is free in time. */
-    static boolean await(Semaphore turns, Duration patience) {
-        try {
-            return turns.tryAcquire(patience.toMillis(), TimeUnit.MILLISECONDS);
-        } catch (InterruptedException _) {
-            throw MailException.interrupted();
-        }
-    }
-
     /** What one command holds until it ends. Not thread-safe. */
     final class Turn implements AutoCloseable {
         private final List<Semaphore> held = new ArrayList<>();
@@ -94,7 +84,7 @@ final class OrderingTurns {
         }
 
         private void take(Semaphore turns) {
-            if (!Step.elsewhere(() -> await(turns, patience))) {
+            if (!Step.elsewhere(() -> Waits.withinOrFail(patience, turns::tryAcquire))) {
                 throw MailboxLimit.ORDERINGS_AT_ONCE.refusal();
             }
             held.add(turns);

@@ -32,6 +32,7 @@ import io.culver.model.Octets;
 import io.culver.model.SearchCriteria;
 import io.culver.model.Span;
 import io.culver.model.time.Clocks;
+import io.culver.runtime.Waits;
 import io.culver.runtime.schedule.Step;
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
@@ -244,7 +245,7 @@ public final class TextScan {
         private void takeTurn() {
             Semaphore source = purpose == Purpose.HEDGE ? hedgeTurn : turns;
             Duration patience = purpose == Purpose.HEDGE ? Duration.ZERO : until(end);
-            if (!Step.elsewhere(() -> OrderingTurns.await(source, patience))) {
+            if (!Step.elsewhere(() -> Waits.withinOrFail(patience, source::tryAcquire))) {
                 throw MailboxLimit.SCANS_AT_ONCE.refusal();
             }
             turn = Optional.of(source);

@@ -238,13 +238,11 @@ final class Worker implements Closeable {
         } catch (IOException _) {
             // It has ended.
         }
-        try {
-            boolean hasEnded = process.waitFor(EXIT_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
-            return hasEnded ? WorkerExit.of(process.exitValue()) : Optional.empty();
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-            throw new MailException(MailError.UNAVAILABLE, "Search is stopping");
-        }
+        boolean hasEnded =
+                Waits.take(
+                        () -> process.waitFor(EXIT_TIMEOUT),
+                        () -> new MailException(MailError.UNAVAILABLE, "Search is stopping"));
+        return hasEnded ? WorkerExit.of(process.exitValue()) : Optional.empty();
     }
 
     private SkipReason reason(WorkerExit exit) {

@@ -4,6 +4,7 @@ import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
+import io.culver.runtime.Waits;
 import io.culver.search.extract.sandbox.Confinement;
 import io.culver.search.extract.wire.DocumentText;
 import io.culver.search.extract.wire.SkipReason;
@@ -84,12 +85,7 @@ public final class WorkerPool implements DocumentReader, AutoCloseable {
         if (known != null) {
             return DocumentText.skipped(known);
         }
-        try {
-            permits.acquire();
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-            throw stopping();
-        }
+        Waits.until(permits::acquire, WorkerPool::stopping);
         try {
             return readByAny(document);
         } finally {

@@ -8,6 +8,7 @@ import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.ModSeq;
 import io.culver.proto.log.LogFacts;
+import io.culver.runtime.Waits;
 import io.culver.runtime.memory.HeapShare;
 import io.culver.search.extract.DocumentReader;
 import io.culver.search.index.Cancellation;
@@ -217,12 +218,7 @@ public final class LogFollower implements AutoCloseable {
     }
 
     private void beginLongRun(AccountId account) {
-        try {
-            runs.beginLong(account);
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-            throw new CancelledException();
-        }
+        Waits.until(() -> runs.beginLong(account), CancelledException::new);
     }
 
     private void add(AccountFeed.AddedContents added, AccountId account, OpenIndexes.Lease lease) {

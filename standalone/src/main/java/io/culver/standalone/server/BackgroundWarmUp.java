@@ -2,6 +2,7 @@ package io.culver.standalone.server;
 
 import io.culver.model.LoginName;
 import io.culver.proto.log.AuditLine;
+import io.culver.runtime.Waits;
 import io.culver.runtime.memory.Heap;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
@@ -151,10 +152,6 @@ final class BackgroundWarmUp implements AutoCloseable {
     @Override
     public void close() {
         closed.countDown();
-        try {
-            thread.join();
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-        }
+        Waits.until(thread::join);
     }
 }

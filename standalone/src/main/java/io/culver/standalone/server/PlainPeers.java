@@ -3,6 +3,7 @@ package io.culver.standalone.server;
 import io.culver.model.SickNeighbour.Kind;
 import io.culver.model.privacy.Peer;
 import io.culver.model.privacy.PrivateNetworks;
+import io.culver.runtime.Waits;
 import io.culver.standalone.config.Role;
 import io.culver.standalone.config.Settings;
 import io.micrometer.core.instrument.Gauge;
@@ -115,9 +116,7 @@ final class PlainPeers {
     }
 
     private static void foresee(Named named, PrivateNetworks networks) {
-        try {
-            networks.awaitStage();
-        } catch (InterruptedException _) {
+        if (!Waits.until(networks::awaitStage)) {
             return;
         }
         while (!networks.isFinalized() && !Thread.interrupted()) {

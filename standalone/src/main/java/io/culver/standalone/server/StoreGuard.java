@@ -3,6 +3,7 @@ package io.culver.standalone.server;
 import io.culver.mailbox.grpc.SameStore;
 import io.culver.mailbox.round.Round;
 import io.culver.model.MailException;
+import io.culver.runtime.Waits;
 import io.culver.standalone.config.ConfigurationException;
 import io.culver.storage.Succession;
 import java.io.InterruptedIOException;
@@ -25,24 +26,15 @@ final class StoreGuard {
      * @throws ConfigurationException if this node must not start
      */
     static AutoCloseable start(SameStore store) throws InterruptedIOException {
-        Optional<String> conflict;
-        try {
-            conflict = store.conflictAtStart();
-        } catch (InterruptedException _) {
-            throw new InterruptedIOException("the start was interrupted");
-        }
+        Optional<String> conflict =
+                Waits.take(
+                        store::conflictAtStart,
+                        () -> new InterruptedIOException("the start was interrupted"));
         if (conflict.isPresent()) {
             throw new ConfigurationException(conflict.get());
         }
-        return Thread.ofVirtual().name("store-guard").start(() -> guard(store))::interrupt;
-    }
-
-    private static void guard(SameStore store) {
-        try {
-            halt(store.awaitConflict());
-        } catch (InterruptedException _) {
-            // The node is stopping.
-        }
+        Runnable guard = () -> Waits.until(() -> halt(store.awaitConflict()));
+        return Thread.ofVirtual().name("store-guard").start(guard)::interrupt;
     }
 
     /**

@@ -1,6 +1,7 @@
 package io.culver.storage.embedded;
 
 import io.culver.model.MailException;
+import io.culver.runtime.Waits;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -10,7 +11,6 @@ import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.ForkJoinWorkerThread;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
@@ -139,12 +139,8 @@ final class RocksGuard {
      * Returns whether it ran.
      */
     boolean alone(Upkeep action) throws IOException, RocksDBException {
-        try {
-            if (!use.writeLock().tryLock(ALONE_PATIENCE.toNanos(), TimeUnit.NANOSECONDS)) {
-                return false;
-            }
-        } catch (InterruptedException _) {
-            throw MailException.interrupted();
+        if (!Waits.withinOrFail(ALONE_PATIENCE, use.writeLock()::tryLock)) {
+            return false;
         }
         try {
             if (!isClosed) {

@@ -5,11 +5,10 @@ import com.github.benmanes.caffeine.cache.LoadingCache;
 import io.culver.mailbox.limits.MailboxLimit;
 import io.culver.model.AccountId;
 import io.culver.model.LoginName;
-import io.culver.model.MailException;
 import io.culver.node.frame.api.Call;
+import io.culver.runtime.Waits;
 import java.time.Duration;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -42,12 +41,8 @@ final class Replays {
     }
 
     private static <T> T holding(Semaphore permits, long end, Supplier<T> work) {
-        try {
-            if (!permits.tryAcquire(end - System.nanoTime(), TimeUnit.NANOSECONDS)) {
-                throw MailboxLimit.REPLAYS.refusal();
-            }
-        } catch (InterruptedException _) {
-            throw MailException.interrupted();
+        if (!Waits.withinOrFail(Duration.ofNanos(end - System.nanoTime()), permits::tryAcquire)) {
+            throw MailboxLimit.REPLAYS.refusal();
         }
         try {
             return work.get();

@@ -18,6 +18,7 @@ import io.culver.model.login.LoginDelay;
 import io.culver.model.login.LoginRequest;
 import io.culver.model.login.ThrottleLimits;
 import io.culver.node.frame.api.Caller;
+import io.culver.runtime.Waits;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
@@ -102,10 +103,7 @@ public final class PasswordCheck {
         if (delay.isRejected()) {
             throw new MailException(MailError.LIMIT, "too many wrong passwords: try again later");
         }
-        try {
-            TimeUnit.NANOSECONDS.sleep(delay.time().toNanos());
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
+        if (!Waits.until(() -> TimeUnit.NANOSECONDS.sleep(delay.time().toNanos()))) {
             throttle.end(attempt, LoginAttempt.Outcome.UNCHECKED);
             throw new MailException(MailError.UNAVAILABLE, "interrupted");
         }

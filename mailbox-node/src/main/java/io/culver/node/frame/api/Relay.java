@@ -4,6 +4,7 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.runtime.Parallel;
+import io.culver.runtime.Waits;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
@@ -78,14 +79,10 @@ public final class Relay {
     }
 
     private static <T> void offer(BlockingQueue<T> reports, T report, AtomicBoolean isAbandoned) {
-        try {
-            while (!isAbandoned.get()) {
-                if (reports.offer(report, QUIET.toMillis(), TimeUnit.MILLISECONDS)) {
-                    return;
-                }
+        while (!isAbandoned.get() && !Thread.currentThread().isInterrupted()) {
+            if (Waits.within(QUIET, (time, unit) -> reports.offer(report, time, unit))) {
+                return;
             }
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
         }
     }
 }

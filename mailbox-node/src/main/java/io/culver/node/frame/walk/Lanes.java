@@ -7,6 +7,7 @@ import io.culver.node.frame.walk.job.AccountJob;
 import io.culver.node.frame.walk.job.JobOrder;
 import io.culver.node.frame.walk.job.News;
 import io.culver.runtime.Parallel;
+import io.culver.runtime.Waits;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
@@ -163,13 +164,8 @@ final class Lanes implements AutoCloseable {
         }
 
         private void awaitRoomForNote() {
-            try {
-                while (!roomForNotes.tryAcquire(
-                        WalkLimits.WAIT.toMillis(), TimeUnit.MILLISECONDS)) {
-                    requireWanted();
-                }
-            } catch (InterruptedException _) {
-                throw interrupted();
+            while (!Waits.withinOrFail(WalkLimits.WAIT, roomForNotes::tryAcquire)) {
+                requireWanted();
             }
         }
 
@@ -196,13 +192,12 @@ final class Lanes implements AutoCloseable {
          * so that the listener can show progress or end the walk.
          */
         private Optional<News> awaitNews() {
-            try {
-                return Objects.requireNonNullElse(
-                        notes.poll(WalkLimits.WAIT.toMillis(), TimeUnit.MILLISECONDS),
-                        Optional.of(totals));
-            } catch (InterruptedException _) {
-                throw interrupted();
-            }
+            long millis = WalkLimits.WAIT.toMillis();
+            return Waits.take(
+                    () ->
+                            Objects.requireNonNullElse(
+                                    notes.poll(millis, TimeUnit.MILLISECONDS), Optional.of(totals)),
+                    MailException::interrupted);
         }
     }
 
@@ -215,10 +210,5 @@ final class Lanes implements AutoCloseable {
 
     private static boolean lacksKey(RuntimeException failure) {
         return failure instanceof MailException refusal && refusal.has(Cause.MISSING_KEY);
-    }
-
-    private static MailException interrupted() {
-        Thread.currentThread().interrupt();
-        return new MailException(MailError.UNAVAILABLE, "Interrupted");
     }
 }

@@ -5,6 +5,7 @@ import io.culver.node.feature.standby.link.Primary;
 import io.culver.node.feature.standby.link.RecordKey;
 import io.culver.node.feature.standby.link.SiteLimits;
 import io.culver.runtime.Parallel;
+import io.culver.runtime.Waits;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -14,7 +15,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /** The turns of all passes on one node: at most one for each account or record. Thread-safe. */
@@ -108,17 +108,12 @@ final class RunningTurns {
     }
 
     private boolean endsBefore(Instant deadline, CountDownLatch ended) {
-        try {
-            while (!ended.await(POLL.toMillis(), TimeUnit.MILLISECONDS)) {
-                if (clock.instant().isAfter(deadline)) {
-                    return false;
-                }
+        while (!Waits.within(POLL, ended::await)) {
+            if (Thread.currentThread().isInterrupted() || clock.instant().isAfter(deadline)) {
+                return false;
             }
-            return true;
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-            return false;
         }
+        return true;
     }
 
     private boolean tryToDetach(AccountTurn turn) {

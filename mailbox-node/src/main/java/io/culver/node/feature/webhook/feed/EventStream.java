@@ -9,6 +9,7 @@ import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.node.feature.webhook.domain.AccountShare;
 import io.culver.runtime.Parallel;
+import io.culver.runtime.Waits;
 import io.grpc.Context;
 import java.time.Duration;
 import java.util.LinkedHashSet;
@@ -120,11 +121,9 @@ final class EventStream {
 
     private Optional<News> next() {
         stayAlive();
-        try {
-            return Optional.ofNullable(news.poll(WAIT.toMillis(), TimeUnit.MILLISECONDS));
-        } catch (InterruptedException _) {
-            throw MailException.interrupted();
-        }
+        return Waits.take(
+                () -> Optional.ofNullable(news.poll(WAIT.toMillis(), TimeUnit.MILLISECONDS)),
+                MailException::interrupted);
     }
 
     private void begin(Key key, Optional<Bookmark> near) {
