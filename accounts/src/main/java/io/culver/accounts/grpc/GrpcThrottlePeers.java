@@ -20,6 +20,7 @@ import io.grpc.StatusRuntimeException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /** The counts of the other nodes, by the service {@code Admission}. */
@@ -73,11 +74,7 @@ public final class GrpcThrottlePeers implements ThrottlePeers {
                             .setAddress(address)
                             .setLimits(ThrottleCodec.encode(limits))
                             .build();
-            try {
-                return within(LOGIN_CALL).judgeAddress(request);
-            } catch (StatusRuntimeException e) {
-                throw unavailable(e);
-            }
+            return call(LOGIN_CALL, it -> it.judgeAddress(request));
         }
 
         @Override
@@ -88,40 +85,29 @@ public final class GrpcThrottlePeers implements ThrottlePeers {
                             .setAddress(address)
                             .setLimits(ThrottleCodec.encode(limits))
                             .build();
-            try {
-                return within(LOGIN_CALL).addToAddress(request).getCountsUsers();
-            } catch (StatusRuntimeException e) {
-                throw unavailable(e);
-            }
+            return call(LOGIN_CALL, it -> it.addToAddress(request)).getCountsUsers();
         }
 
         @Override
         public List<DelayedLogins> list() {
-            try {
-                var response = within(OPERATOR_CALL).listHeld(ListHeldRequest.getDefaultInstance());
-                return response.getHeldList().stream().map(ThrottleCodec::decode).toList();
-            } catch (StatusRuntimeException e) {
-                throw unavailable(e);
-            }
+            var response =
+                    call(OPERATOR_CALL, it -> it.listHeld(ListHeldRequest.getDefaultInstance()));
+            return response.getHeldList().stream().map(ThrottleCodec::decode).toList();
         }
 
         @Override
         public boolean release(String name) {
             var request = ReleaseRequest.newBuilder().setName(name).build();
+            return call(OPERATOR_CALL, it -> it.release(request)).getReleased();
+        }
+
+        private <R> R call(Duration time, Function<AdmissionGrpc.AdmissionBlockingStub, R> call) {
             try {
-                return within(OPERATOR_CALL).release(request).getReleased();
-            } catch (StatusRuntimeException e) {
-                throw unavailable(e);
+                return call.apply(AdmissionGrpc.newBlockingStub(node).withDeadlineAfter(time));
+            } catch (StatusRuntimeException failure) {
+                String reason = "The node cannot be asked: " + failure.getStatus().getCode();
+                throw new MailException(MailError.UNAVAILABLE, reason);
             }
-        }
-
-        private AdmissionGrpc.AdmissionBlockingStub within(Duration time) {
-            return AdmissionGrpc.newBlockingStub(node).withDeadlineAfter(time);
-        }
-
-        private static MailException unavailable(StatusRuntimeException failure) {
-            String reason = "The node cannot be asked: " + failure.getStatus().getCode();
-            return new MailException(MailError.UNAVAILABLE, reason);
         }
     }
 }

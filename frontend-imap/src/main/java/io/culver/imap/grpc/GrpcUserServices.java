@@ -11,11 +11,11 @@ import io.culver.model.email.PushSubscription;
 import io.culver.model.email.VacationResponse;
 import io.culver.model.sieve.UserScripts;
 import io.culver.proto.EmailChangeCodec;
-import io.culver.proto.GrpcErrors;
 import io.culver.proto.IdCodec;
 import io.culver.proto.JmapUserCodec;
 import io.culver.proto.client.CallLimits;
 import io.culver.proto.client.Calls;
+import io.culver.proto.client.ServiceCalls;
 import io.culver.proto.mailbox.v1.JmapOffersResponse;
 import io.culver.proto.mailbox.v1.JmapUserRequest;
 import io.culver.proto.mailbox.v1.JmapUsersGrpc;
@@ -27,13 +27,11 @@ import io.culver.proto.mailbox.v1.SubmitEmailRequest;
 import io.culver.proto.mailbox.v1.SubmitEmailResponse;
 import io.culver.proto.mailbox.v1.UploadBlobRequest;
 import io.culver.proto.mailbox.v1.VacationNote;
-import io.grpc.StatusRuntimeException;
 import java.io.InputStream;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.function.Supplier;
 
 /** Calls the service JmapUsers. */
 record GrpcUserServices(AccountCalls account) implements UserServices {
@@ -57,14 +55,6 @@ record GrpcUserServices(AccountCalls account) implements UserServices {
         return account.calls().read(() -> call.apply(stub(CallLimits.CALL)));
     }
 
-    private static <T> T once(Supplier<T> call) {
-        try {
-            return call.get();
-        } catch (StatusRuntimeException failure) {
-            throw GrpcErrors.fromChange(failure);
-        }
-    }
-
     @Override
     public UserServices.Offers offers() {
         JmapOffersResponse it = account.calls().read(() -> stub(CallLimits.CALL).offers(user()));
@@ -80,7 +70,7 @@ record GrpcUserServices(AccountCalls account) implements UserServices {
     @Override
     public String upload(OctetWriter blob) {
         var start = UploadBlobRequest.newBuilder().setAccountId(account.id()).setOpId(op()).build();
-        return once(() -> sendUpload(start, blob));
+        return ServiceCalls.change(() -> sendUpload(start, blob));
     }
 
     /** Returns the key of the stored blob. */
@@ -135,7 +125,8 @@ record GrpcUserServices(AccountCalls account) implements UserServices {
             request.setSharedAccount(IdCodec.encode(in)).setSharedEmail(email.value());
         }
         envelope.ifPresent(it -> request.setEnvelope(JmapUserCodec.encode(it)));
-        SubmitEmailResponse it = once(() -> stub(SUBMISSION).submit(request.build()));
+        SubmitEmailResponse it =
+                ServiceCalls.change(() -> stub(SUBMISSION).submit(request.build()));
         if (it.hasRefusal()) {
             throw EmailChangeCodec.decode(it.getRefusal());
         }
@@ -150,7 +141,7 @@ record GrpcUserServices(AccountCalls account) implements UserServices {
 
     @Override
     public VacationResponse setVacation(VacationResponse note) {
-        return once(() ->
+        return ServiceCalls.change(() ->
                 JmapUserCodec.decode(stub(CallLimits.CALL).setVacation(vacationRequest(note))));
     }
 
@@ -178,7 +169,7 @@ record GrpcUserServices(AccountCalls account) implements UserServices {
                         .setTerms(JmapUserCodec.encode(terms));
         target.ifPresent(it -> request.setUrl(it.url()).setP256Dh(it.p256dh()).setAuth(it.auth()));
         SetPushSubscriptionResponse it =
-                once(() -> stub(CallLimits.CALL).setSubscription(request.build()));
+                ServiceCalls.change(() -> stub(CallLimits.CALL).setSubscription(request.build()));
         if (it.hasRefusal()) {
             throw EmailChangeCodec.decode(it.getRefusal());
         }

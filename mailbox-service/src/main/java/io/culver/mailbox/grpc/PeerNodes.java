@@ -12,6 +12,7 @@ import io.culver.model.MailException;
 import io.culver.model.ModSeq;
 import io.culver.proto.GrpcErrors;
 import io.culver.proto.IdCodec;
+import io.culver.proto.client.ServiceCalls;
 import io.culver.proto.dialogue.DialogueRules;
 import io.culver.proto.dialogue.RuleStreams;
 import io.culver.proto.log.ChangeLine;
@@ -139,14 +140,11 @@ public final class PeerNodes implements Peers {
 
     @Override
     public boolean sweep(AccountId account) {
-        try {
-            return SweepingGrpc.newBlockingStub(nodes.of(account))
-                    .withDeadlineAfter(RetentionLimits.SWEEP_CALL)
-                    .sweep(SweepRequest.newBuilder().setAccountId(IdCodec.encode(account)).build())
-                    .getSwept();
-        } catch (StatusRuntimeException e) {
-            throw GrpcErrors.fromRead(e);
-        }
+        var request = SweepRequest.newBuilder().setAccountId(IdCodec.encode(account)).build();
+        var node =
+                SweepingGrpc.newBlockingStub(nodes.of(account))
+                        .withDeadlineAfter(RetentionLimits.SWEEP_CALL);
+        return ServiceCalls.read(() -> node.sweep(request)).getSwept();
     }
 
     @Override

@@ -16,6 +16,7 @@ import io.culver.proto.GrpcErrors;
 import io.culver.proto.IdCodec;
 import io.culver.proto.NumberCodec;
 import io.culver.proto.VersionCodec;
+import io.culver.proto.client.ServiceCalls;
 import io.culver.proto.routing.NamedNodes;
 import io.culver.proto.routing.Nodes;
 import io.culver.proto.search.v1.AdvanceRequest;
@@ -223,11 +224,9 @@ public final class SearchServiceClient implements TextSearch {
                         .setSeq(seq.value())
                         .setIsStandingIn(isSettling.getAsBoolean())
                         .build();
-        try {
-            within(search.of(account), MailboxLimits.NOTICE_TIMEOUT).advance(notice);
-        } catch (StatusRuntimeException e) {
-            throw GrpcErrors.fromRead(e);
-        }
+        var _ =
+                ServiceCalls.read(() ->
+                        within(search.of(account), MailboxLimits.NOTICE_TIMEOUT).advance(notice));
     }
 
     @Override

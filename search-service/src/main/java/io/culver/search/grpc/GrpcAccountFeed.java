@@ -11,12 +11,12 @@ import io.culver.model.MailException;
 import io.culver.model.MessageMeta;
 import io.culver.model.ModSeq;
 import io.culver.model.Octets;
-import io.culver.proto.GrpcErrors;
 import io.culver.proto.IdCodec;
 import io.culver.proto.MetaCodec;
 import io.culver.proto.NumberCodec;
 import io.culver.proto.Responses;
 import io.culver.proto.StructureCodec;
+import io.culver.proto.client.ServiceCalls;
 import io.culver.proto.mailbox.v1.AccountIdsRequest;
 import io.culver.proto.mailbox.v1.ChangesGrpc;
 import io.culver.proto.mailbox.v1.ContentsRequest;
@@ -32,7 +32,6 @@ import io.culver.proto.mailbox.v1.ReadResponse;
 import io.culver.proto.routing.Nodes;
 import io.culver.search.ingest.AccountFeed;
 import io.culver.search.limits.SearchLimits;
-import io.grpc.StatusRuntimeException;
 import io.grpc.stub.AbstractStub;
 import io.grpc.stub.BlockingClientCall;
 import java.util.ArrayList;
@@ -78,17 +77,13 @@ public final class GrpcAccountFeed implements AccountFeed {
     public Map<AccountId, ModSeq> losses(List<AccountId> accounts) {
         var request = LossesRequest.newBuilder();
         accounts.forEach(it -> request.addAmong(IdCodec.encode(it)));
-        try {
-            var response =
-                    bounded(ChangesGrpc.newBlockingStub(mailbox.any())).losses(request.build());
-            Map<AccountId, ModSeq> losses = new HashMap<>();
-            for (int i = 0; i < accounts.size(); i++) {
-                losses.put(accounts.get(i), NumberCodec.modSeq(response.getLostSeqs(i)));
-            }
-            return losses;
-        } catch (StatusRuntimeException e) {
-            throw GrpcErrors.fromRead(e);
+        var node = bounded(ChangesGrpc.newBlockingStub(mailbox.any()));
+        var response = ServiceCalls.read(() -> node.losses(request.build()));
+        Map<AccountId, ModSeq> losses = new HashMap<>();
+        for (int i = 0; i < accounts.size(); i++) {
+            losses.put(accounts.get(i), NumberCodec.modSeq(response.getLostSeqs(i)));
         }
+        return losses;
     }
 
     @Override

@@ -1,6 +1,5 @@
 package io.culver.search.grpc;
 
-import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import com.google.protobuf.ByteString;
 import io.culver.model.AccountId;
 import io.culver.model.BlobId;
@@ -12,6 +11,7 @@ import io.culver.proto.IdCodec;
 import io.culver.proto.IndexCopyCodec;
 import io.culver.proto.OctetsCodec;
 import io.culver.proto.Responses;
+import io.culver.proto.client.ServiceCalls;
 import io.culver.proto.mailbox.v1.DropIndexRequest;
 import io.culver.proto.mailbox.v1.FindIndexRequest;
 import io.culver.proto.mailbox.v1.IndexesGrpc;
@@ -33,7 +33,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 
 /** Stores copies of indexes in the mailbox service over gRPC. */
 public final class GrpcCopyStore implements CopyStore {
@@ -47,7 +46,7 @@ public final class GrpcCopyStore implements CopyStore {
     @Override
     public Found find(AccountId account) {
         var request = FindIndexRequest.newBuilder().setAccountId(IdCodec.encode(account)).build();
-        var found = read(() -> of(account).find(request));
+        var found = ServiceCalls.read(() -> of(account).find(request));
         return new Found(
                 version(found.getVersion()),
                 found.hasCopy()
@@ -63,7 +62,7 @@ public final class GrpcCopyStore implements CopyStore {
                         .setAccountId(IdCodec.encode(account));
         version.ifPresent(it -> request.setVersion(IdCodec.encode(it)));
         sizes.forEach(size -> request.addFilesBuilder().setOctets(size.octets()));
-        var plan = change(() -> of(account).plan(request.build()));
+        var plan = ServiceCalls.change(() -> of(account).plan(request.build()));
         return version(plan.getVersion())
                 .map(it ->
                         new Plan(it, plan.getBlobIdsList().stream().map(IdCodec::blobId).toList()));
@@ -78,7 +77,7 @@ public final class GrpcCopyStore implements CopyStore {
                         .setOffset(offset)
                         .setOctets(OctetsCodec.encode(piece))
                         .build();
-        change(() -> bounded(mailbox.any(), SearchLimits.MAILBOX_CALL).write(request));
+        ServiceCalls.change(() -> bounded(mailbox.any(), SearchLimits.MAILBOX_CALL).write(request));
     }
 
     @Override
@@ -89,7 +88,7 @@ public final class GrpcCopyStore implements CopyStore {
                         .setVersion(IdCodec.encode(version))
                         .setCopy(IndexCopyCodec.encode(copy))
                         .build();
-        return version(change(() -> of(account).install(request)).getVersion());
+        return version(ServiceCalls.change(() -> of(account).install(request)).getVersion());
     }
 
     @Override
@@ -136,7 +135,7 @@ public final class GrpcCopyStore implements CopyStore {
     public void drop(AccountId account, Optional<UUID> version) {
         var request = DropIndexRequest.newBuilder().setAccountId(IdCodec.encode(account));
         version.ifPresent(it -> request.setVersion(IdCodec.encode(it)));
-        change(() -> of(account).drop(request.build()));
+        ServiceCalls.change(() -> of(account).drop(request.build()));
     }
 
     private static Optional<UUID> version(ByteString octets) {
@@ -151,22 +150,5 @@ public final class GrpcCopyStore implements CopyStore {
         return IndexesGrpc.newBlockingStub(channel)
                 .withWaitForReady()
                 .withDeadlineAfter(deadline.toMillis(), TimeUnit.MILLISECONDS);
-    }
-
-    private static <T> T read(Supplier<T> call) {
-        try {
-            return call.get();
-        } catch (StatusRuntimeException e) {
-            throw GrpcErrors.fromRead(e);
-        }
-    }
-
-    @CanIgnoreReturnValue
-    private static <T> T change(Supplier<T> call) {
-        try {
-            return call.get();
-        } catch (StatusRuntimeException e) {
-            throw GrpcErrors.fromChange(e);
-        }
     }
 }

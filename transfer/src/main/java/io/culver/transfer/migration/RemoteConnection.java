@@ -155,22 +155,14 @@ final class RemoteConnection implements AutoCloseable {
     }
 
     Namespaces namespaces() throws IOException {
-        try {
-            return wire.namespace();
-        } catch (ProtocolException e) {
-            throw failure(e);
-        }
+        return call(wire::namespace);
     }
 
     /** With HIGHESTMODSEQ, if the server has mod-sequences. */
     Status status(String name) throws IOException {
         String items = "MESSAGES UIDNEXT UIDVALIDITY" + (hasModSeqs() ? " HIGHESTMODSEQ" : "");
-        try {
-            return Optional.ofNullable(wire.status(name, items.split(" ")))
-                    .orElseThrow(() -> new ServerRefusedException("it reports no status"));
-        } catch (ProtocolException e) {
-            throw failure(e);
-        }
+        return call(() -> Optional.ofNullable(wire.status(name, items.split(" "))))
+                .orElseThrow(() -> new ServerRefusedException("it reports no status"));
     }
 
     boolean hasModSeqs() {
@@ -187,34 +179,22 @@ final class RemoteConnection implements AutoCloseable {
 
     /** The rights of each identifier; none if the server has no ACL. */
     List<ACL> acl(String name) throws IOException {
-        try {
-            return hasCapability("ACL") ? List.of(wire.getACL(name)) : List.of();
-        } catch (ProtocolException e) {
-            throw failure(e);
-        }
+        return hasCapability("ACL") ? List.of(call(() -> wire.getACL(name))) : List.of();
     }
 
     /** The limits of the quota roots of INBOX, for a server with QUOTA. */
     List<Quota.Resource> limits() throws IOException {
-        try {
-            return Stream.of(wire.getQuotaRoot("INBOX"))
-                    .filter(it -> it.resources != null)
-                    .flatMap(it -> Stream.of(it.resources))
-                    .toList();
-        } catch (ProtocolException e) {
-            throw failure(e);
-        }
+        return Stream.of(call(() -> wire.getQuotaRoot("INBOX")))
+                .filter(it -> it.resources != null)
+                .flatMap(it -> Stream.of(it.resources))
+                .toList();
     }
 
     /** Opens a folder read-only, unless it is open, and returns its UIDVALIDITY. */
     long examine(String name) throws IOException {
         if (!name.equals(examined)) {
             examined = "";
-            try {
-                uidValidity = wire.examine(name).uidvalidity;
-            } catch (ProtocolException e) {
-                throw failure(e);
-            }
+            uidValidity = call(() -> wire.examine(name)).uidvalidity;
             examined = name;
         }
         return uidValidity;
@@ -286,6 +266,14 @@ final class RemoteConnection implements AutoCloseable {
         }
     }
 
+    private static <T> T call(Query<T> query) throws IOException {
+        try {
+            return query.run();
+        } catch (ProtocolException e) {
+            throw failure(e);
+        }
+    }
+
     private static IOException failure(ProtocolException e) {
         String text = text(String.valueOf(e.getMessage()));
         boolean isRefusal = e instanceof CommandFailedException || e instanceof BadCommandException;
@@ -323,6 +311,10 @@ final class RemoteConnection implements AutoCloseable {
 
     private interface ResponseConsumer {
         void accept(IMAPResponse response) throws IOException, ProtocolException;
+    }
+
+    private interface Query<T> {
+        T run() throws ProtocolException;
     }
 
     private interface Exchange {

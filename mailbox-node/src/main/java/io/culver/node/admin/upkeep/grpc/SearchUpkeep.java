@@ -2,9 +2,9 @@ package io.culver.node.admin.upkeep.grpc;
 
 import io.culver.mailbox.limits.TextSearchLimits;
 import io.culver.model.AccountId;
-import io.culver.proto.GrpcErrors;
 import io.culver.proto.IdCodec;
 import io.culver.proto.Responses;
+import io.culver.proto.client.ServiceCalls;
 import io.culver.proto.routing.Nodes;
 import io.culver.proto.search.v1.CountPlainRequest;
 import io.culver.proto.search.v1.InspectRequest;
@@ -137,16 +137,11 @@ public final class SearchUpkeep {
     }
 
     private InspectResponse inspect(AccountId account) {
-        try {
-            return UpkeepGrpc.newBlockingStub(search.of(account))
-                    .withDeadlineAfter(TextSearchLimits.SEARCH_TIMEOUT)
-                    .inspect(
-                            InspectRequest.newBuilder()
-                                    .setAccountId(IdCodec.encode(account))
-                                    .build());
-        } catch (StatusRuntimeException e) {
-            throw GrpcErrors.fromRead(e);
-        }
+        var request = InspectRequest.newBuilder().setAccountId(IdCodec.encode(account)).build();
+        var node =
+                UpkeepGrpc.newBlockingStub(search.of(account))
+                        .withDeadlineAfter(TextSearchLimits.SEARCH_TIMEOUT);
+        return ServiceCalls.read(() -> node.inspect(request));
     }
 
     private UpkeepGrpc.UpkeepBlockingV2Stub stub(AccountId account) {
