@@ -56,9 +56,7 @@ public record EntryHolders(
             return;
         }
         names.record(user.account(), user.login());
-        var _ =
-                stored.map(it -> registry.replace(it, wanted.value()))
-                        .orElseGet(() -> registry.add(wanted));
+        Registry.put(registry, stored, wanted);
     }
 
     /**

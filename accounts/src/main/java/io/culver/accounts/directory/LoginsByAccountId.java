@@ -234,9 +234,7 @@ public final class LoginsByAccountId {
                 return;
             }
             Octets value = PastNamesCodec.encode(after.orElseThrow());
-            if (row.isPresent()
-                    ? registry.replace(row.get(), value)
-                    : registry.add(new Row(section(account), account.toString(), value))) {
+            if (Registry.put(registry, row, new Row(section(account), account.toString(), value))) {
                 recent.invalidate(account);
                 return;
             }

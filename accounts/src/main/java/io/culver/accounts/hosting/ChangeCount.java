@@ -19,10 +19,7 @@ record ChangeCount(Registry registry, String name) {
         Optional<Registry.Row> row = registry.find(SECTION, name);
         Octets next = Octets.wrap(ByteBuffer.allocate(Long.BYTES).putLong(count(row) + 1).array());
         // If this fails, another node has counted up since the change, which serves as well.
-        var _ =
-                row.isEmpty()
-                        ? registry.add(new Registry.Row(SECTION, name, next))
-                        : registry.replace(row.get(), next);
+        Registry.put(registry, row, new Registry.Row(SECTION, name, next));
     }
 
     private static long count(Optional<Registry.Row> row) {

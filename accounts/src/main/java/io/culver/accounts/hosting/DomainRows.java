@@ -104,20 +104,11 @@ final class DomainRows {
             boolean isLater =
                     row.filter(it -> LedgerCodec.membership(it.value()).count() > count)
                             .isPresent();
-            if (isLater || row.equals(wanted) || swap(row, wanted)) {
+            if (isLater || row.equals(wanted) || Registry.swap(registry, row, wanted)) {
                 return;
             }
         }
         throw AccountLimit.DOMAIN_BUSY.refusal();
-    }
-
-    private boolean swap(Optional<Registry.Row> row, Optional<Registry.Row> next) {
-        if (row.isEmpty()) {
-            return registry.add(next.orElseThrow());
-        }
-        return next.isEmpty()
-                ? registry.delete(row.get())
-                : registry.replace(row.get(), next.get().value());
     }
 
     private static String section(AccountId account) {

@@ -137,10 +137,7 @@ public final class StandardQuotas {
         long next = row.map(StandardQuotas::generation).orElse(0L) + 1;
         Octets value = Octets.wrap(ByteBuffer.allocate(Long.BYTES).putLong(next).array());
         // If this fails, another node has counted up since the change, which serves as well.
-        var _ =
-                row.isEmpty()
-                        ? registry.add(new Registry.Row(SECTION, GENERATION, value))
-                        : registry.replace(row.get(), value);
+        Registry.put(registry, row, new Registry.Row(SECTION, GENERATION, value));
         enter(next);
     }
 

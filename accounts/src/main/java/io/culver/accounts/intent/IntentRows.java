@@ -54,11 +54,8 @@ record IntentRows(Registry registry) {
     /** Returns false if the stored intent is no longer the expected one. */
     boolean swap(Optional<Stored> expected, Intent next) {
         Octets value = IntentCodec.encode(next);
-        return expected.isPresent()
-                ? registry.replace(expected.get().row, value)
-                : registry.add(
-                        new Registry.Row(
-                                section(next.account()), next.account().toString(), value));
+        var row = new Registry.Row(section(next.account()), next.account().toString(), value);
+        return Registry.put(registry, expected.map(Stored::row), row);
     }
 
     boolean delete(Stored expected) {

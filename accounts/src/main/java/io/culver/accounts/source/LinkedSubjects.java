@@ -70,9 +70,8 @@ public record LinkedSubjects(Registry registry) {
 
     private boolean store(AccountId account, Optional<Registry.Row> present, List<String> links) {
         Octets text = Octets.wrap(String.join(" ", links).getBytes(StandardCharsets.UTF_8));
-        return present.isPresent()
-                ? registry.replace(present.get(), text)
-                : registry.add(new Registry.Row(section(account), account.toString(), text));
+        var next = new Registry.Row(section(account), account.toString(), text);
+        return Registry.put(registry, present, next);
     }
 
     private Optional<Registry.Row> find(AccountId account) {

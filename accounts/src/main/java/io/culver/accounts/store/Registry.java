@@ -69,6 +69,19 @@ public interface Registry {
                 () -> registry.find(section, name), Optional.of(new Row(section, name, LOCKED)));
     }
 
+    /** Adds the row, or replaces the one that was read. Returns false if that has changed since. */
+    @CanIgnoreReturnValue
+    static boolean put(Registry registry, Optional<Row> read, Row next) {
+        return read.isPresent() ? registry.replace(read.get(), next.value()) : registry.add(next);
+    }
+
+    /** As {@link #put}, but deletes the row that was read if there is no next one. */
+    static boolean swap(Registry registry, Optional<Row> read, Optional<Row> next) {
+        return next.isPresent()
+                ? put(registry, read, next.get())
+                : registry.delete(read.orElseThrow());
+    }
+
     /**
      * Up to {@code limit} rows, in the order of their names in UTF-8. A section with hidden names
      * may leave out those that do not begin with {@code after}.

@@ -215,9 +215,7 @@ public final class Heartbeat {
                 return next;
             }
             Octets value = StoredClocks.addTo(next.encode(), clocks.or(() -> before));
-            if (row.isPresent()
-                    ? registry.replace(row.get(), value)
-                    : registry.add(new Registry.Row(SECTION, NAME, value))) {
+            if (Registry.put(registry, row, new Registry.Row(SECTION, NAME, value))) {
                 stored.filter(it -> it.gap() != next.gap()).ifPresent(Heartbeat::reportGap);
                 return next;
             }

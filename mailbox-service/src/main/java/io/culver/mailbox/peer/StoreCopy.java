@@ -185,10 +185,7 @@ public final class StoreCopy {
                         CoreSections.STORE.at().text(),
                         name,
                         Octets.wrap(text.getBytes(StandardCharsets.US_ASCII)));
-        var _ =
-                registry.find(row.section(), name)
-                        .map(it -> registry.replace(it, row.value()))
-                        .orElseGet(() -> registry.add(row));
+        Registry.put(registry, registry.find(row.section(), name), row);
     }
 
     static Instant time(Registry.Row row) {

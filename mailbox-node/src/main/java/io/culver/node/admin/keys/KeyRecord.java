@@ -49,9 +49,7 @@ public record KeyRecord(Set<String> lines) {
             Octets value =
                     Octets.wrap(String.join("\n", lines).getBytes(StandardCharsets.US_ASCII));
             if (lines.equals(before.lines)
-                    || row.map(it -> registry.replace(it, value))
-                            .orElseGet(
-                                    () -> registry.add(new Registry.Row(SECTION, NAME, value)))) {
+                    || Registry.put(registry, row, new Registry.Row(SECTION, NAME, value))) {
                 return new KeyRecord(lines);
             }
         }

@@ -58,9 +58,7 @@ record SettingTimes(Registry registry, LongSupplier clock) {
     private boolean store(String section, Optional<Registry.Row> before, long time) {
         Octets value = Octets.wrap(ByteBuffer.allocate(Long.BYTES).putLong(time).array());
         try {
-            return before.isPresent()
-                    ? registry.replace(before.get(), value)
-                    : registry.add(new Registry.Row(section, ROW, value));
+            return Registry.put(registry, before, new Registry.Row(section, ROW, value));
         } catch (MailException failure) {
             failure.rethrowUnless(MailError.OUTCOME_UNKNOWN);
             throw CqlClient.unavailable();

@@ -62,7 +62,7 @@ public record RecordCopy(StandbyNode node) {
                     it -> new Registry.Row(key.section(), key.name(), it);
             if (!before.equals(next)) {
                 new ShippedHolds(node).beforeWriting(key, before, next);
-                require(swap(before.map(row), next.map(row)));
+                require(Registry.swap(accounts().registry(), before.map(row), next.map(row)));
             }
             var _ =
                     next.filter(_ ->
@@ -77,16 +77,6 @@ public record RecordCopy(StandbyNode node) {
                 writeScripts(next);
             }
         }
-    }
-
-    private boolean swap(Optional<Registry.Row> before, Optional<Registry.Row> next) {
-        Registry registry = accounts().registry();
-        if (before.isEmpty()) {
-            return registry.add(next.orElseThrow());
-        }
-        return next.isEmpty()
-                ? registry.delete(before.get())
-                : registry.replace(before.get(), next.get().value());
     }
 
     private void writeShare(RecordKey key, Optional<Octets> next) {

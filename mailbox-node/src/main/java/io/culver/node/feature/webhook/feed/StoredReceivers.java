@@ -147,7 +147,7 @@ record StoredReceivers(Registry registry, StoredSecrets secrets) {
                         section(Optional.empty()),
                         GENERATION,
                         Octets.wrap(count.add(BigInteger.ONE).toByteArray()));
-        var _ = row.isEmpty() ? registry.add(next) : registry.replace(row.get(), next.value());
+        Registry.put(registry, row, next);
     }
 
     /** A damaged row must not stop the commits of all accounts. */
@@ -218,15 +218,8 @@ record StoredReceivers(Registry registry, StoredSecrets secrets) {
     /** Of nodes that note one at the same time, one wins. */
     void note(EventReceiver receiver, EventReceiver.Failure failure) {
         Octets value = ReceiverCodec.encode(failure);
-        var _ =
-                errorRow(receiver)
-                        .map(it -> registry.replace(it, value))
-                        .orElseGet(() ->
-                                registry.add(
-                                        new Row(
-                                                errors(receiver),
-                                                Integer.toString(receiver.number()),
-                                                value)));
+        var next = new Row(errors(receiver), Integer.toString(receiver.number()), value);
+        Registry.put(registry, errorRow(receiver), next);
     }
 
     private Optional<Row> errorRow(EventReceiver receiver) {
