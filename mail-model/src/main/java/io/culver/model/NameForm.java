@@ -1,6 +1,5 @@
 package io.culver.model;
 
-import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -104,14 +103,12 @@ public record NameForm(
 
     /** The changes of an account's annotations that make this its own form. */
     public Map<AnnotationName, Optional<Octets>> annotations() {
-        return Map.of(
-                ANNOTATION, Optional.of(Octets.wrap(text().getBytes(StandardCharsets.UTF_8))));
+        return Map.of(ANNOTATION, Optional.of(Octets.ofUtf8(text())));
     }
 
     /** The own form of an account with these annotations. Fails as {@link #parse}. */
     public static Optional<NameForm> in(Map<AnnotationName, Octets> annotations) {
-        return Optional.ofNullable(annotations.get(ANNOTATION))
-                .map(value -> parse(new String(value.toArray(), StandardCharsets.UTF_8)));
+        return Optional.ofNullable(annotations.get(ANNOTATION)).map(value -> parse(value.utf8()));
     }
 
     /** What an account keeps of this form. */

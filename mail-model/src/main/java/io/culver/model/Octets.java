@@ -3,6 +3,7 @@ package io.culver.model;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /** An immutable sequence of octets. */
@@ -28,6 +29,26 @@ public final class Octets {
     /** Wraps the array without copying it; the caller must not write to it afterwards. */
     public static Octets wrap(byte[] bytes) {
         return new Octets(bytes);
+    }
+
+    /** The text in UTF-8. */
+    public static Octets ofUtf8(String text) {
+        return wrap(text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** The text in ASCII; any other character becomes a question mark. */
+    public static Octets ofAscii(String text) {
+        return wrap(text.getBytes(StandardCharsets.US_ASCII));
+    }
+
+    /** These octets, read as UTF-8. */
+    public String utf8() {
+        return new String(bytes, StandardCharsets.UTF_8);
+    }
+
+    /** These octets, read as ASCII. */
+    public String ascii() {
+        return new String(bytes, StandardCharsets.US_ASCII);
     }
 
     public int size() {

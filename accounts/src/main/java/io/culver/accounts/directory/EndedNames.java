@@ -10,7 +10,6 @@ import io.culver.model.DomainName;
 import io.culver.model.GroupName;
 import io.culver.model.LoginName;
 import io.culver.model.Octets;
-import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.HashSet;
@@ -85,15 +84,14 @@ public record EndedNames(Registry registry, Clock clock) {
 
     /** A writer that wins a race has about the same time. */
     private void put(String section, AccountId id, Instant time) {
-        Octets text = Octets.wrap(time.toString().getBytes(StandardCharsets.UTF_8));
+        Octets text = Octets.ofUtf8(time.toString());
         if (!registry.add(new Registry.Row(section, id.toString(), text))) {
             registry.find(section, id.toString()).ifPresent(it -> registry.replace(it, text));
         }
     }
 
     private Optional<Instant> find(String section, AccountId id) {
-        return registry.find(section, id.toString())
-                .map(it -> Instant.parse(new String(it.value().toArray(), StandardCharsets.UTF_8)));
+        return registry.find(section, id.toString()).map(it -> Instant.parse(it.value().utf8()));
     }
 
     private static String deletedAt(AccountId account) {

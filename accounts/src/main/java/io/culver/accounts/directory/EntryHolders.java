@@ -9,7 +9,6 @@ import io.culver.model.AccountId;
 import io.culver.model.LoginName;
 import io.culver.model.MailException;
 import io.culver.model.Octets;
-import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -96,9 +95,7 @@ public record EntryHolders(
     }
 
     private Optional<DirectoryEntry> holder(String id, Registry.Row row) {
-        var account =
-                new AccountId(
-                        UUID.fromString(new String(row.value().toArray(), StandardCharsets.UTF_8)));
+        var account = new AccountId(UUID.fromString(row.value().utf8()));
         return accounts.names()
                 .find(account, LoginsByAccountId.recorded(registry, account))
                 .filter(_ -> standings.leavers().linkedTo(account).contains(id));
@@ -114,6 +111,6 @@ public record EntryHolders(
         return new Registry.Row(
                 AccountSections.LDAP_HOLDERS.at(Math.floorMod(key.hashCode(), PARTS)).text(),
                 key,
-                Octets.wrap(account.getBytes(StandardCharsets.UTF_8)));
+                Octets.ofUtf8(account));
     }
 }

@@ -6,7 +6,6 @@ import io.culver.accounts.store.Registry;
 import io.culver.model.AccountId;
 import io.culver.model.GroupName;
 import io.culver.model.Octets;
-import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -52,17 +51,14 @@ public final class SourceGroups {
     /** The groups that a user has kept, and when their source first left them out. */
     private record Kept(Instant since, Set<GroupName> groups) {
         static Kept parse(Registry.Row row) {
-            List<String> words =
-                    List.of(
-                            new String(row.value().toArray(), StandardCharsets.UTF_8)
-                                    .split(" ", -1));
+            List<String> words = List.of(row.value().utf8().split(" ", -1));
             return new Kept(Instant.parse(words.getFirst()), Groups.valid(words.stream().skip(1)));
         }
 
         Octets encoded() {
             String names =
                     groups.stream().map(GroupName::value).sorted().collect(Collectors.joining(" "));
-            return Octets.wrap((since + " " + names).getBytes(StandardCharsets.UTF_8));
+            return Octets.ofUtf8(since + " " + names);
         }
     }
 

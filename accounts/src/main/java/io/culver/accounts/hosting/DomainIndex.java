@@ -91,7 +91,9 @@ public final class DomainIndex {
     }
 
     public boolean isComplete() {
-        return registry.find(SECTION, STATE).filter(it -> text(it).equals(COMPLETE)).isPresent();
+        return registry.find(SECTION, STATE)
+                .filter(it -> it.value().utf8().equals(COMPLETE))
+                .isPresent();
     }
 
     /**
@@ -102,8 +104,8 @@ public final class DomainIndex {
      */
     public boolean buildFurther() {
         Optional<Registry.Row> found = registry.find(SECTION, STATE);
-        Registry.Row state = found.orElse(new Registry.Row(SECTION, STATE, octets(" ")));
-        if (text(state).equals(COMPLETE)) {
+        Registry.Row state = found.orElse(new Registry.Row(SECTION, STATE, Octets.ofUtf8(" ")));
+        if (state.value().utf8().equals(COMPLETE)) {
             return true;
         }
         if (found.isEmpty()) {
@@ -111,12 +113,12 @@ public final class DomainIndex {
         }
         Optional<LoginName> next =
                 addPage(
-                        Optional.of(text(state).substring(1))
+                        Optional.of(state.value().utf8().substring(1))
                                 .filter(it -> !it.isEmpty())
                                 .map(LoginName::new),
                         _ -> true);
         boolean isStored =
-                registry.replace(state, octets(next.map(it -> " " + it).orElse(COMPLETE)));
+                registry.replace(state, Octets.ofUtf8(next.map(it -> " " + it).orElse(COMPLETE)));
         return isStored && next.isEmpty();
     }
 
@@ -224,13 +226,5 @@ public final class DomainIndex {
                         .filter(it -> it.login.equals(last))
                         .stream();
         return new Names(Stream.concat(before, ofLast).toList(), Optional.of(last));
-    }
-
-    private static Octets octets(String text) {
-        return Octets.wrap(text.getBytes(StandardCharsets.UTF_8));
-    }
-
-    private static String text(Registry.Row row) {
-        return new String(row.value().toArray(), StandardCharsets.UTF_8);
     }
 }

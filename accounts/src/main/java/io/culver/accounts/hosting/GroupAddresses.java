@@ -215,6 +215,6 @@ public final class GroupAddresses {
 
     /** The group in the row of an address. */
     public static GroupName groupIn(Octets value) {
-        return new GroupName(new String(value.toArray(), StandardCharsets.UTF_8));
+        return new GroupName(value.utf8());
     }
 }

@@ -21,7 +21,6 @@ import io.culver.model.Secret;
 import io.culver.model.login.Credential;
 import io.culver.model.login.Identity;
 import io.culver.model.login.ScramChallenge;
-import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.util.Arrays;
 import java.util.List;
@@ -115,7 +114,7 @@ public final class ScramLogins {
     }
 
     private static Octets digest(PasswordHash hash) {
-        return ScramSha256.hash(Octets.wrap(hash.phc().getBytes(StandardCharsets.US_ASCII)));
+        return ScramSha256.hash(Octets.ofAscii(hash.phc()));
     }
 
     private Octets salt(LoginName login) {

@@ -122,7 +122,7 @@ public final class MtaLogins {
                         .limit(KEPT)
                         .map(Line::text)
                         .collect(Collectors.joining("\n"));
-        Octets value = Octets.wrap(text.getBytes(StandardCharsets.UTF_8));
+        Octets value = Octets.ofUtf8(text);
         return row.isPresent()
                 ? owned.replace(row.get(), value)
                 : owned.add(new Registry.Row(section(name), key(name), value));
@@ -163,10 +163,7 @@ public final class MtaLogins {
     }
 
     private static List<Line> lines(Registry.Row row) {
-        return new String(row.value().toArray(), StandardCharsets.UTF_8)
-                .lines()
-                .flatMap(it -> Line.parse(it).stream())
-                .toList();
+        return row.value().utf8().lines().flatMap(it -> Line.parse(it).stream()).toList();
     }
 
     private Optional<Registry.Row> find(LoginName name) {

@@ -17,7 +17,7 @@ record LinkedEntries(Registry registry) {
     /** Empty if the account is not linked yet. */
     Set<String> of(AccountId account) {
         return find(account)
-                .map(it -> new String(it.value().toArray(), StandardCharsets.UTF_8))
+                .map(it -> it.value().utf8())
                 .map(it -> Set.of(it.split(" ", -1)))
                 .orElse(Set.of());
     }

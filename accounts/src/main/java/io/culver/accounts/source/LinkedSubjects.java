@@ -7,7 +7,6 @@ import io.culver.model.AccountId;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Octets;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -69,7 +68,7 @@ public record LinkedSubjects(Registry registry) {
     }
 
     private boolean store(AccountId account, Optional<Registry.Row> present, List<String> links) {
-        Octets text = Octets.wrap(String.join(" ", links).getBytes(StandardCharsets.UTF_8));
+        Octets text = Octets.ofUtf8(String.join(" ", links));
         var next = new Registry.Row(section(account), account.toString(), text);
         return Registry.put(registry, present, next);
     }
@@ -79,7 +78,7 @@ public record LinkedSubjects(Registry registry) {
     }
 
     private static List<String> linksIn(Registry.Row row) {
-        return List.of(new String(row.value().toArray(), StandardCharsets.UTF_8).split(" ", -1));
+        return List.of(row.value().utf8().split(" ", -1));
     }
 
     private static String section(AccountId account) {

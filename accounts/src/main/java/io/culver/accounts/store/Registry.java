@@ -32,7 +32,7 @@ public interface Registry {
      * {@linkplain #ownedBy owners}. The same holds for scans, and for lists of a section that
      * accounts share. So that row can be deleted, and the others can be listed.
      */
-    Octets LOCKED = Octets.wrap("\0its key is missing".getBytes(StandardCharsets.US_ASCII));
+    Octets LOCKED = Octets.ofAscii("\0its key is missing");
 
     /**
      * A row with its key.

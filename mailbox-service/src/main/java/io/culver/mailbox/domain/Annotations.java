@@ -2,7 +2,6 @@ package io.culver.mailbox.domain;
 
 import io.culver.model.AnnotationName;
 import io.culver.model.Octets;
-import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -20,7 +19,7 @@ public final class Annotations {
     private static final long OVERHEAD = 16;
 
     /** The value of {@link AnnotationName#SHARED_SEEN} if each user has a \Seen of their own. */
-    static final Octets NO = Octets.wrap("false".getBytes(StandardCharsets.US_ASCII));
+    static final Octets NO = Octets.ofAscii("false");
 
     /** Those of a mailbox where each user has a \Seen of their own. */
     public static final Annotations OWN_SEEN =

@@ -26,6 +26,6 @@ public record Confirmable(long digest) {
                         ? account.get().toString()
                         : entry.identifier().name();
         String text = mailbox.value() + " " + whom + " " + entry.rights();
-        return of("share", Octets.wrap(text.getBytes(StandardCharsets.UTF_8)));
+        return of("share", Octets.ofUtf8(text));
     }
 }

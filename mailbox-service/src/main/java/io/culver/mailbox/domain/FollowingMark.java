@@ -2,7 +2,6 @@ package io.culver.mailbox.domain;
 
 import io.culver.model.AnnotationName;
 import io.culver.model.Octets;
-import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Optional;
 
@@ -13,8 +12,8 @@ import java.util.Optional;
 public final class FollowingMark {
     private static final AnnotationName NAME =
             new AnnotationName("/private/vendor/culver/following");
-    private static final Octets YES = Octets.wrap("yes".getBytes(StandardCharsets.US_ASCII));
-    private static final Octets NO = Octets.wrap("no longer".getBytes(StandardCharsets.US_ASCII));
+    private static final Octets YES = Octets.ofAscii("yes");
+    private static final Octets NO = Octets.ofAscii("no longer");
 
     private FollowingMark() {}
 

@@ -19,7 +19,6 @@ import io.culver.model.SpecialUse;
 import io.culver.model.Uid;
 import io.culver.model.UidSet;
 import io.culver.model.UidValidity;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -136,7 +135,7 @@ public record MailboxState(
     /** All annotations as GETMETADATA returns them, including the special use. RFC 6154 §4 */
     public Annotations allAnnotations() {
         return annotations.with(
-                use.map(it -> Octets.wrap(it.attribute().getBytes(StandardCharsets.US_ASCII)))
+                use.map(it -> Octets.ofAscii(it.attribute()))
                         .map(value -> Map.of(AnnotationName.SPECIAL_USE, Optional.of(value)))
                         .orElse(Map.of()));
     }

@@ -11,7 +11,6 @@ import io.culver.model.Octets;
 import io.culver.model.SpecialUse;
 import io.culver.model.sieve.SeenIds;
 import io.culver.model.sieve.UserScripts;
-import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
@@ -170,7 +169,7 @@ final class MetadataDecisions {
 
     /** Parses a list of at most one attribute, such as {@code \Sent}. RFC 6154 §4 */
     private static Optional<SpecialUse> parse(Octets value) {
-        String text = new String(value.toArray(), StandardCharsets.UTF_8);
+        String text = value.utf8();
         List<String> attributes =
                 Arrays.stream(text.split(" ", -1)).filter(it -> !it.isEmpty()).toList();
         if (attributes.size() > 1) {

@@ -5,7 +5,6 @@ import io.culver.model.AnnotationName;
 import io.culver.model.MailboxId;
 import io.culver.model.Octets;
 import io.culver.model.Uid;
-import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -45,7 +44,7 @@ public record SkipMark(
     }
 
     private static SkipMark parse(Octets value) {
-        String text = new String(value.toArray(), StandardCharsets.US_ASCII);
+        String text = value.ascii();
         long[] numbers = Arrays.stream(text.split(" ", -1)).mapToLong(Long::parseLong).toArray();
         if (numbers.length < FIELDS) {
             return NONE;
@@ -63,7 +62,7 @@ public record SkipMark(
         floors.keySet().stream()
                 .sorted(Comparator.comparingLong(MailboxId::value))
                 .forEach(it -> text.append(" %s %s".formatted(it.value(), floors.get(it))));
-        Octets value = Octets.wrap(text.toString().getBytes(StandardCharsets.US_ASCII));
+        Octets value = Octets.ofAscii(text.toString());
         return new Request.SetMetadata(Optional.empty(), Map.of(NAME, Optional.of(value)));
     }
 

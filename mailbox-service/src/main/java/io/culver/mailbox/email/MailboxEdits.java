@@ -21,7 +21,6 @@ import io.culver.model.email.MailboxEdit;
 import io.culver.model.email.ObjectChanges;
 import io.culver.model.email.ObjectIds;
 import io.culver.model.email.SetError;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.LinkedHashMap;
@@ -61,12 +60,7 @@ public final class MailboxEdits extends EmailPlan {
     static int sortOrder(MailboxState mailbox) {
         Octets value = mailbox.annotations().values().get(SORT_ORDER);
         try {
-            return value == null
-                    ? 0
-                    : Math.max(
-                            0,
-                            Integer.parseInt(
-                                    new String(value.shared(), StandardCharsets.US_ASCII)));
+            return value == null ? 0 : Math.max(0, Integer.parseInt(value.ascii()));
         } catch (NumberFormatException _) {
             return 0;
         }
@@ -240,8 +234,7 @@ public final class MailboxEdits extends EmailPlan {
         }
 
         private void annotate(MailboxName mailbox, AnnotationName name, Optional<String> value) {
-            Optional<Octets> octets =
-                    value.map(text -> Octets.wrap(text.getBytes(StandardCharsets.US_ASCII)));
+            Optional<Octets> octets = value.map(Octets::ofAscii);
             commit.add(new Request.SetMetadata(Optional.of(mailbox), Map.of(name, octets)));
         }
 

@@ -3,7 +3,6 @@ package io.culver.mailbox.heartbeat;
 import io.culver.mailbox.limits.HeartbeatLimits;
 import io.culver.mailbox.limits.LifeLimits;
 import io.culver.model.Octets;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -67,13 +66,13 @@ record Beat(long count, long time, long age, long countedUpTo, long gap) {
         String text =
                 "count=%s time=%s age=%s counted=%s gap=%s"
                         .formatted(count, time, age, countedUpTo, gap);
-        return Octets.wrap(text.getBytes(StandardCharsets.US_ASCII));
+        return Octets.ofAscii(text);
     }
 
     /** Absent if the value is damaged. Ignores the fields of later versions. */
     static Optional<Beat> decode(Octets value) {
         Map<String, String> fields = new HashMap<>();
-        for (String it : new String(value.toArray(), StandardCharsets.US_ASCII).split(" ", -1)) {
+        for (String it : value.ascii().split(" ", -1)) {
             int sign = it.indexOf('=');
             fields.put(it.substring(0, Math.max(sign, 0)), it.substring(sign + 1));
         }

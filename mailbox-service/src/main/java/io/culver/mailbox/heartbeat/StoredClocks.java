@@ -3,7 +3,6 @@ package io.culver.mailbox.heartbeat;
 import io.culver.accounts.store.Registry;
 import io.culver.model.Octets;
 import io.culver.model.time.ClockHistory;
-import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -16,7 +15,7 @@ final class StoredClocks {
     /** Absent if the row has none, or it is damaged. */
     static Optional<ClockHistory> in(Registry.Row row) {
         try {
-            return Stream.of(text(row.value()).split(" ", -1))
+            return Stream.of(row.value().ascii().split(" ", -1))
                     .filter(it -> it.startsWith(FIELD))
                     .findFirst()
                     .map(it -> ClockHistory.parse(it.substring(FIELD.length())));
@@ -27,10 +26,6 @@ final class StoredClocks {
 
     static Octets addTo(Octets beat, Optional<ClockHistory> history) {
         String field = history.map(it -> " " + FIELD + it.text()).orElse("");
-        return Octets.wrap((text(beat) + field).getBytes(StandardCharsets.US_ASCII));
-    }
-
-    private static String text(Octets value) {
-        return new String(value.toArray(), StandardCharsets.US_ASCII);
+        return Octets.ofAscii(beat.ascii() + field);
     }
 }

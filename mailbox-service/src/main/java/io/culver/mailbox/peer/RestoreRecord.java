@@ -3,7 +3,6 @@ package io.culver.mailbox.peer;
 import io.culver.accounts.store.Registry;
 import io.culver.mailbox.store.CoreSections;
 import io.culver.model.Octets;
-import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -25,7 +24,7 @@ record RestoreRecord(Instant since, boolean isClosed, Instant lossBefore) {
     }
 
     private static RestoreRecord parse(Octets value) {
-        String[] words = new String(value.toArray(), StandardCharsets.US_ASCII).split(" ", -1);
+        String[] words = value.ascii().split(" ", -1);
         if (words.length != 3) {
             throw StoreCopy.damaged();
         }

@@ -7,7 +7,6 @@ import io.culver.mailbox.store.Store;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Octets;
-import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -57,11 +56,7 @@ public final class StoreCopy {
         Instant now = clock.instant();
         new RestoreRecord(now, true, soundLastLoss()).writeTo(registry);
         unmark();
-        registry.add(
-                new Registry.Row(
-                        SECTION,
-                        NAME,
-                        Octets.wrap(now.toString().getBytes(StandardCharsets.US_ASCII))));
+        registry.add(new Registry.Row(SECTION, NAME, Octets.ofAscii(now.toString())));
         known = null;
         isKnownOpen = false;
     }
@@ -180,16 +175,12 @@ public final class StoreCopy {
 
     /** Adds or replaces a row. If the write loses, another node has just done the same. */
     static void put(Registry registry, String name, String text) {
-        var row =
-                new Registry.Row(
-                        CoreSections.STORE.at().text(),
-                        name,
-                        Octets.wrap(text.getBytes(StandardCharsets.US_ASCII)));
+        var row = new Registry.Row(CoreSections.STORE.at().text(), name, Octets.ofAscii(text));
         Registry.put(registry, registry.find(row.section(), name), row);
     }
 
     static Instant time(Registry.Row row) {
-        return time(new String(row.value().toArray(), StandardCharsets.US_ASCII));
+        return time(row.value().ascii());
     }
 
     static Instant time(String text) {

@@ -17,7 +17,6 @@ import io.culver.model.Octets;
 import io.culver.model.OpId;
 import io.culver.model.QuotaResource;
 import io.culver.model.QuotaSetting;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -29,7 +28,7 @@ public final class MailSettings {
     /** So that no time overflows. */
     private static final Duration RETENTION_MAX = Duration.ofDays(36_500);
 
-    private static final Octets YES = Octets.wrap("yes".getBytes(StandardCharsets.US_ASCII));
+    private static final Octets YES = Octets.ofAscii("yes");
 
     private final Accounts accounts;
     private final HostedDomains domains;

@@ -50,7 +50,6 @@ record ExportNames(ExportIndex index, Predicate<String> isFile) {
                         0, Math.min(KEPT, plain.codePointCount(0, plain.length())));
         return plain.substring(0, end)
                 + "~"
-                + ContentDigest.of(Octets.wrap(name.getBytes(StandardCharsets.UTF_8)))
-                        .substring(0, 12);
+                + ContentDigest.of(Octets.ofUtf8(name)).substring(0, 12);
     }
 }

@@ -16,7 +16,6 @@ import io.culver.model.MailboxName;
 import io.culver.model.Octets;
 import io.culver.model.RawText;
 import io.culver.model.SpecialUse;
-import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -90,7 +89,7 @@ final class SetMetadata implements Command.Authenticated<SetMetadata.Request> {
     }
 
     private static boolean isVirtualUse(Octets value) {
-        String attribute = new String(value.toArray(), StandardCharsets.UTF_8).strip();
+        String attribute = value.utf8().strip();
         return SpecialUse.parse(attribute).filter(SpecialUse::isVirtual).isPresent();
     }
 }

@@ -7,7 +7,6 @@ import io.culver.model.Octets;
 import io.culver.storage.UnusableStoreException;
 import io.culver.storage.codec.SealingKey;
 import io.culver.storage.codec.SealingKeys;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -30,7 +29,7 @@ public record KeyRecord(Set<String> lines) {
     static final String FINGERPRINT = "[0-9a-f]{16}";
 
     public static KeyRecord of(Optional<Octets> value) {
-        String text = new String(value.orElse(Octets.EMPTY).toArray(), StandardCharsets.US_ASCII);
+        String text = value.orElse(Octets.EMPTY).ascii();
         return new KeyRecord(Set.copyOf(text.lines().toList()));
     }
 
@@ -46,8 +45,7 @@ public record KeyRecord(Set<String> lines) {
             KeyRecord before = of(row.map(Registry.Row::value));
             Set<String> lines = new TreeSet<>(before.lines);
             change.accept(lines);
-            Octets value =
-                    Octets.wrap(String.join("\n", lines).getBytes(StandardCharsets.US_ASCII));
+            Octets value = Octets.ofAscii(String.join("\n", lines));
             if (lines.equals(before.lines)
                     || Registry.put(registry, row, new Registry.Row(SECTION, NAME, value))) {
                 return new KeyRecord(lines);

@@ -12,7 +12,6 @@ import io.culver.model.MailException;
 import io.culver.model.MailboxName;
 import io.culver.model.Octets;
 import io.culver.node.frame.api.Call;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -41,7 +40,7 @@ final class Mailboxes {
     }
 
     void annotate(MailboxName mailbox, AnnotationName name, String value) {
-        Octets octets = Octets.wrap(value.getBytes(StandardCharsets.US_ASCII));
+        Octets octets = Octets.ofAscii(value);
         change(new Request.SetMetadata(Optional.of(mailbox), Map.of(name, Optional.of(octets))));
     }
 

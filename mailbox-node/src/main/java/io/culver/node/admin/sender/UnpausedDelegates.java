@@ -10,7 +10,6 @@ import io.culver.mailbox.standing.AccountPause;
 import io.culver.mailbox.standing.Pauses;
 import io.culver.model.AccountId;
 import io.culver.model.Octets;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /**
@@ -52,7 +51,6 @@ public record UnpausedDelegates(
     }
 
     public static Confirmable rightOf(AccountId user) {
-        return Confirmable.of(
-                "sender", Octets.wrap(user.toString().getBytes(StandardCharsets.UTF_8)));
+        return Confirmable.of("sender", Octets.ofUtf8(user.toString()));
     }
 }

@@ -5,7 +5,6 @@ import io.culver.model.Octets;
 import io.culver.model.sieve.FilterMail;
 import io.culver.model.sieve.ScriptName;
 import io.culver.model.sieve.UserScripts;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -29,11 +28,11 @@ public final class PausedFilters {
     }
 
     static Confirmable forward(String address) {
-        return Confirmable.of("forward", Octets.wrap(address.getBytes(StandardCharsets.UTF_8)));
+        return Confirmable.of("forward", Octets.ofUtf8(address));
     }
 
     private static Confirmable script(String text) {
-        return Confirmable.of("script", Octets.wrap(text.getBytes(StandardCharsets.UTF_8)));
+        return Confirmable.of("script", Octets.ofUtf8(text));
     }
 
     /** What lets one script send, but not those that it includes. Empty if it sends nothing. */

@@ -10,7 +10,6 @@ import io.culver.model.AnnotationName;
 import io.culver.model.Octets;
 import io.culver.node.frame.audit.AccessEvent;
 import io.culver.node.frame.audit.AccessTrail;
-import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -58,11 +57,7 @@ public final class SupportConsent {
         return until(account)
                 .orElseGet(() -> {
                     Instant end = clock.instant().plus(PERIOD).truncatedTo(ChronoUnit.SECONDS);
-                    store(
-                            account,
-                            Optional.of(
-                                    Octets.wrap(
-                                            end.toString().getBytes(StandardCharsets.US_ASCII))));
+                    store(account, Optional.of(Octets.ofAscii(end.toString())));
                     return end;
                 });
     }
@@ -80,9 +75,7 @@ public final class SupportConsent {
     /** The time in a value of the annotation, if it is one. */
     public static Optional<Instant> parse(Octets value) {
         try {
-            return Optional.of(
-                    Instant.parse(new String(value.toArray(), StandardCharsets.US_ASCII))
-                            .truncatedTo(ChronoUnit.MILLIS));
+            return Optional.of(Instant.parse(value.ascii()).truncatedTo(ChronoUnit.MILLIS));
         } catch (DateTimeParseException _) {
             return Optional.empty();
         }

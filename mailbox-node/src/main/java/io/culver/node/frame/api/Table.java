@@ -11,7 +11,6 @@ import io.culver.model.MailException;
 import io.culver.model.Octets;
 import io.culver.storage.catalogue.Section;
 import io.culver.storage.catalogue.SectionName;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -282,7 +281,7 @@ public final class Table<T extends Record> {
         if (isLocked(row)) {
             return Optional.empty();
         }
-        String json = new String(secrets.open(row).toArray(), StandardCharsets.UTF_8);
+        String json = secrets.open(row).utf8();
         Optional<T> value =
                 Optional.of(json)
                         .filter(it -> ChecksummedJson.isSound(it, section, row.name()))
@@ -312,10 +311,7 @@ public final class Table<T extends Record> {
     }
 
     private Octets write(String name, T value) {
-        Octets json =
-                Octets.wrap(
-                        ChecksummedJson.seal(RecordJson.write(value), section, name)
-                                .getBytes(StandardCharsets.UTF_8));
+        Octets json = Octets.ofUtf8(ChecksummedJson.seal(RecordJson.write(value), section, name));
         return hasSecret.test(value) ? secrets.seal(section, name, json) : json;
     }
 }

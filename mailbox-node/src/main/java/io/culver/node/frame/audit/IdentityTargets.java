@@ -8,7 +8,6 @@ import io.culver.model.AnnotationName;
 import io.culver.model.Octets;
 import io.culver.model.email.SenderIdentity;
 import io.culver.node.frame.audit.AccessTrail.Kind;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -61,7 +60,7 @@ public final class IdentityTargets {
             Optional<Octets> rest =
                     Optional.ofNullable(state.annotations().values().get(identity))
                             .map(it -> without(read(it)).toString())
-                            .map(it -> Octets.wrap(it.getBytes(StandardCharsets.UTF_8)));
+                            .map(Octets::ofUtf8);
             return new Request.SetMetadata(Optional.empty(), Map.of(identity, rest));
         }
     }

@@ -43,8 +43,6 @@ record BucketMark(UUID installation, long number) {
     }
 
     Octets octets() {
-        return Octets.wrap(
-                (installation + " " + HexFormat.of().toHexDigits(number) + "\n")
-                        .getBytes(StandardCharsets.US_ASCII));
+        return Octets.ofAscii(installation + " " + HexFormat.of().toHexDigits(number) + "\n");
     }
 }

@@ -5,7 +5,6 @@ import io.culver.mailbox.domain.Request;
 import io.culver.mailbox.owner.AccountOwner;
 import io.culver.model.AnnotationName;
 import io.culver.model.Octets;
-import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.List;
@@ -26,9 +25,7 @@ record PushMark(AnnotationName name) {
     boolean lasts(AccountState state, Instant until) {
         Octets value = state.annotations().values().get(name);
         try {
-            return value != null
-                    && !Instant.parse(new String(value.shared(), StandardCharsets.US_ASCII))
-                            .isBefore(until);
+            return value != null && !Instant.parse(value.ascii()).isBefore(until);
         } catch (DateTimeParseException _) {
             return false;
         }
@@ -36,9 +33,7 @@ record PushMark(AnnotationName name) {
 
     /** Makes it last for all subscriptions that are renewed within a day. */
     void set(AccountOwner owner, Instant now) {
-        Octets until =
-                Octets.wrap(
-                        now.plus(PushLimits.MARKED).toString().getBytes(StandardCharsets.US_ASCII));
+        Octets until = Octets.ofAscii(now.plus(PushLimits.MARKED).toString());
         owner.executeAll(
                 List.of(
                         new Request.SetMetadata(

@@ -19,7 +19,6 @@ import io.culver.node.feature.standby.link.Unsent;
 import io.culver.node.feature.standby.store.SiteRecords;
 import io.culver.node.frame.record.AccountRecord;
 import io.culver.node.frame.record.AccountRecords;
-import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
@@ -82,9 +81,7 @@ public record RecordCopy(StandbyNode node) {
     private void writeShare(RecordKey key, Optional<Octets> next) {
         AccountId user = SiteRecords.id(key.section());
         AccountId owner = SiteRecords.id(key.name());
-        next.map(it ->
-                        SharingRecords.Owner.parse(
-                                owner, new String(it.shared(), StandardCharsets.UTF_8)))
+        next.map(it -> SharingRecords.Owner.parse(owner, it.utf8()))
                 .ifPresentOrElse(
                         it -> accounts().sharing().put(user, it),
                         () -> accounts().sharing().delete(user, owner));

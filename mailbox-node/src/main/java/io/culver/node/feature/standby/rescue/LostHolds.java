@@ -16,7 +16,6 @@ import io.culver.node.feature.standby.link.RecordKey;
 import io.culver.node.feature.standby.link.Survey;
 import io.culver.node.feature.standby.store.HoldRows;
 import io.culver.node.feature.standby.store.SiteRecords;
-import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -73,7 +72,7 @@ record LostHolds(Rescue rescue) {
         Optional<Holds> there = found.row().flatMap(it -> HoldRows.read(key, it, Holds.class));
         if (there.isEmpty()) {
             // A damaged row keeps the account here as it does there.
-            Octets damaged = Octets.wrap("damaged".getBytes(StandardCharsets.US_ASCII));
+            Octets damaged = Octets.ofAscii("damaged");
             store().registry().add(new Registry.Row(key.section(), key.name(), damaged));
             log.atWarn()
                     .addKeyValue("account", account)

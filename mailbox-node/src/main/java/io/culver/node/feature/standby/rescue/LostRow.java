@@ -29,7 +29,6 @@ import io.culver.node.frame.access.Administrator;
 import io.culver.node.frame.api.RecordJson;
 import io.culver.node.frame.api.TextForms;
 import io.culver.node.frame.record.AccountRecord;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -104,8 +103,7 @@ record LostRow(
 
     private <T extends Record> Optional<T> read(Optional<Octets> value, Class<T> type) {
         try {
-            return value.map(it ->
-                    RecordJson.readResult(type, new String(it.shared(), StandardCharsets.UTF_8)));
+            return value.map(it -> RecordJson.readResult(type, it.utf8()));
         } catch (MailException _) {
             throw new MailException(MailError.CORRUPTION, "It is damaged at one of the sites");
         }

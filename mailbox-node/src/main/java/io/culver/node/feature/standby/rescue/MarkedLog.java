@@ -10,7 +10,6 @@ import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Octets;
 import io.culver.node.frame.api.RecordJson;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -35,7 +34,7 @@ final class MarkedLog {
 
     private Mark markIn(AccountState state) {
         return Optional.ofNullable(state.annotations().values().get(name))
-                .map(it -> new String(it.shared(), StandardCharsets.UTF_8))
+                .map(Octets::utf8)
                 .map(it -> RecordJson.readResult(Mark.class, it))
                 .orElse(Mark.NONE);
     }
@@ -55,7 +54,7 @@ final class MarkedLog {
     /** Fails with {@code UNAVAILABLE} if another rescue has got further. */
     void commit(Mark next, Consumer<OpenCommit> steps) {
         Mark expected = mark;
-        Octets value = Octets.wrap(RecordJson.write(next).getBytes(StandardCharsets.UTF_8));
+        Octets value = Octets.ofUtf8(RecordJson.write(next));
         var marking = new Request.SetMetadata(Optional.empty(), Map.of(name, Optional.of(value)));
         Consumer<OpenCommit> plan =
                 commit -> {

@@ -4,6 +4,7 @@ import io.culver.accounts.directory.Groups;
 import io.culver.accounts.store.SharingRecords;
 import io.culver.model.AccountId;
 import io.culver.model.GroupName;
+import io.culver.model.Octets;
 import io.culver.node.feature.standby.follower.StandbyNode;
 import io.culver.node.feature.standby.link.LinkFailure;
 import io.culver.node.feature.standby.link.Primary;
@@ -12,7 +13,6 @@ import io.culver.node.feature.standby.link.Survey;
 import io.culver.node.feature.standby.store.LaterChanges;
 import io.culver.node.feature.standby.store.SiteStore;
 import io.culver.node.frame.api.RecordJson;
-import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -67,7 +67,7 @@ record Rescue(RescueParts parts, Primary former, int term, boolean isPreview) {
         return survey(List.of(note))
                 .flatMap(List::stream)
                 .flatMap(it -> it.row().stream())
-                .map(it -> new String(it.shared(), StandardCharsets.UTF_8))
+                .map(Octets::utf8)
                 .anyMatch(it -> RecordJson.readResult(LaterChanges.Note.class, it).term() >= since);
     }
 

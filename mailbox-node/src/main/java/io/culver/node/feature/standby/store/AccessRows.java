@@ -6,7 +6,6 @@ import io.culver.node.admin.sender.Delegates;
 import io.culver.node.feature.standby.link.Invitation;
 import io.culver.node.frame.access.LoginDemands;
 import io.culver.node.frame.api.RecordJson;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -62,8 +61,7 @@ public final class AccessRows {
     /** A damaged row counts as none, so that it can be replaced. */
     private static <T extends Record> Optional<T> read(Optional<Octets> row, Class<T> type) {
         try {
-            return row.map(it ->
-                    RecordJson.readResult(type, new String(it.shared(), StandardCharsets.UTF_8)));
+            return row.map(it -> RecordJson.readResult(type, it.utf8()));
         } catch (MailException _) {
             return Optional.empty();
         }

@@ -9,7 +9,6 @@ import io.culver.node.feature.standby.link.RecordKey;
 import io.culver.node.frame.api.ChecksummedJson;
 import io.culver.node.frame.api.RecordJson;
 import io.culver.storage.catalogue.Section;
-import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
 /** Recognizes and reads the shipped rows of legal holds. */
@@ -40,7 +39,7 @@ public final class HoldRows {
 
     /** Absent if the value is damaged. */
     public static <T extends Record> Optional<T> read(RecordKey key, Octets value, Class<T> type) {
-        String json = new String(value.shared(), StandardCharsets.UTF_8);
+        String json = value.utf8();
         try {
             return Optional.of(json)
                     .filter(it -> ChecksummedJson.isSound(it, key.section(), key.name()))

@@ -107,7 +107,7 @@ public record SiteRecords(
             return accounts()
                     .sharing()
                     .find(id(key.section()), id(key.name()))
-                    .map(it -> Octets.wrap(it.text().getBytes(StandardCharsets.UTF_8)));
+                    .map(it -> Octets.ofUtf8(it.text()));
         }
         return key.kind() == RecordKey.Kind.SCRIPTS
                 ? store().indexManifests().find(StoredGlobalScripts.ROW).map(IndexManifest::octets)
@@ -136,10 +136,7 @@ public record SiteRecords(
                 failure.rethrowUnless(MailError.CORRUPTION);
             }
             return new Primary.Summary(
-                    key,
-                    Octets.wrap(
-                            here.site().known().role().name().getBytes(StandardCharsets.US_ASCII)),
-                    true);
+                    key, Octets.ofAscii(here.site().known().role().name()), true);
         }
     }
 

@@ -4,7 +4,6 @@ import io.culver.accounts.store.Registry;
 import io.culver.mailbox.peer.StoredSecrets;
 import io.culver.model.AccountId;
 import io.culver.model.Octets;
-import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 
 /** Encrypts the old server's password, which the command {@code import} keeps in a file. */
@@ -14,7 +13,7 @@ public record SourcePasswords(StoredSecrets secrets) {
 
     /** Unchanged without a key. */
     public String seal(AccountId account, String password) {
-        Octets plain = Octets.wrap(password.getBytes(StandardCharsets.UTF_8));
+        Octets plain = Octets.ofUtf8(password);
         Octets sealed = secrets.seal(PLACE, account.toString(), plain);
         return sealed.equals(plain)
                 ? password
@@ -26,8 +25,6 @@ public record SourcePasswords(StoredSecrets secrets) {
             return kept;
         }
         Octets sealed = Octets.wrap(Base64.getDecoder().decode(kept.substring(PREFIX.length())));
-        return new String(
-                secrets.open(new Registry.Row(PLACE, account.toString(), sealed)).toArray(),
-                StandardCharsets.UTF_8);
+        return secrets.open(new Registry.Row(PLACE, account.toString(), sealed)).utf8();
     }
 }

@@ -10,7 +10,6 @@ import io.culver.node.feature.hold.store.Hold;
 import io.culver.node.feature.hold.store.Holds;
 import io.culver.node.frame.api.RecordJson;
 import io.culver.node.frame.api.Table;
-import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -32,7 +31,7 @@ record CarriedHolds(Registry registry) {
 
     private static Octets encode(List<Hold> holds, Instant begin) {
         var carried = new Holds(holds.stream().map(it -> from(begin, it)).toList());
-        return Octets.wrap(RecordJson.write(carried).getBytes(StandardCharsets.UTF_8));
+        return Octets.ofUtf8(RecordJson.write(carried));
     }
 
     private static Hold from(Instant begin, Hold hold) {
@@ -43,7 +42,7 @@ record CarriedHolds(Registry registry) {
 
     /** Fails with {@code INVALID}. */
     static List<Hold> decode(Octets octets) {
-        String text = new String(octets.toArray(), StandardCharsets.UTF_8);
+        String text = octets.utf8();
         List<Hold> holds = RecordJson.readResult(Holds.class, text).holds();
         if (holds.isEmpty()) {
             throw new MailException(

@@ -158,7 +158,7 @@ record LogEvents(AccountOwners owners, MessageStore messages, Clock clock) imple
     /** The first such field is the one that LMTP has added. RFC 9228 §4 */
     private static Optional<String> recipient(Octets header) {
         return DELIVERED_TO
-                .matcher(new String(header.toArray(), StandardCharsets.UTF_8))
+                .matcher(header.utf8())
                 .results()
                 .findFirst()
                 .map(it -> shortened(it.group(1)));
