@@ -43,6 +43,10 @@ public sealed class MailException extends RuntimeException permits LimitExceptio
                 "The change may or may not have been made");
     }
 
+    public static MailException noSuchAccount() {
+        return new MailException(MailError.NO_SUCH_ACCOUNT, "No such account");
+    }
+
     /** For a wait that was interrupted. The thread stays interrupted. */
     public static MailException interrupted() {
         Thread.currentThread().interrupt();

@@ -183,7 +183,7 @@ public final class AccountDeletion {
 
                     deletedNames.add(AccountNames.requireOf(account, entry));
                     if (!directory.delete(login, timeOf(kind, account))) {
-                        throw AccountNames.unknown();
+                        throw MailException.noSuchAccount();
                     }
                     close(account);
                     erasure.accept(entry);
@@ -294,7 +294,7 @@ public final class AccountDeletion {
             undelete(allowed.apply(halfDeleted.get()), UnaryOperator.identity());
             return;
         }
-        DirectoryEntry found = lastDeleted(login).orElseThrow(AccountNames::unknown);
+        DirectoryEntry found = lastDeleted(login).orElseThrow(MailException::noSuchAccount);
         undelete(allowed.apply(found), allowed);
     }
 
@@ -309,7 +309,7 @@ public final class AccountDeletion {
     /** The same for a record that the caller has found. */
     public void undelete(Deletion deletion) {
         if (!isRestorable(deletion)) {
-            throw AccountNames.unknown();
+            throw MailException.noSuchAccount();
         }
         undelete(deletion.entry(), UnaryOperator.identity());
     }
@@ -331,7 +331,7 @@ public final class AccountDeletion {
                 directory
                         .findDeletion(account)
                         .filter(it -> isRestorable(it) && hasLog(account) && findLive(it).isEmpty())
-                        .orElseThrow(AccountNames::unknown);
+                        .orElseThrow(MailException::noSuchAccount);
         mail.requireKey(account); // a name beside a closed log would bounce mail
         DirectoryEntry entry = allowed.apply(ended().remainderOf(deletion));
         boolean isBack =

@@ -54,7 +54,7 @@ public final class AccountNames {
     }
 
     public DirectoryEntry entry(LoginName name) {
-        return directory.find(name).orElseThrow(AccountNames::unknown);
+        return directory.find(name).orElseThrow(MailException::noSuchAccount);
     }
 
     /** The account of an intent, if it has one of the intent's names. */
@@ -90,7 +90,7 @@ public final class AccountNames {
     /** Fails if a name has passed to another account while an operation has waited. */
     static DirectoryEntry requireOf(AccountId account, DirectoryEntry entry) {
         if (!entry.account().equals(account)) {
-            throw unknown();
+            throw MailException.noSuchAccount();
         }
         return entry;
     }
@@ -203,10 +203,6 @@ public final class AccountNames {
         if (aliases.size() > AccountLimits.ALIASES) {
             throw AccountLimit.ALIASES.refusal();
         }
-    }
-
-    static MailException unknown() {
-        return new MailException(MailError.NO_SUCH_ACCOUNT, "No such account");
     }
 
     static MailException taken() {

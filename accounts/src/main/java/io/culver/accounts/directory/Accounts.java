@@ -359,7 +359,7 @@ public final class Accounts {
                 claim -> {
                     commit.accept(
                             names.find(claim.intent())
-                                    .orElseThrow(AccountNames::unknown)
+                                    .orElseThrow(MailException::noSuchAccount)
                                     .account());
                     copyName(claim.intent());
                 });

@@ -11,7 +11,6 @@ import io.culver.model.Actor;
 import io.culver.model.EntryHash;
 import io.culver.model.EntryId;
 import io.culver.model.ListedMailbox;
-import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.MailboxId;
 import io.culver.model.MailboxName;
@@ -62,7 +61,7 @@ public final class EmailView {
     /** Fails with {@code NO_SUCH_ACCOUNT} for a guest who may read nothing. */
     EmailView requireReadable() {
         if (isOfGuest() && readable.isEmpty()) {
-            throw new MailException(MailError.NO_SUCH_ACCOUNT, "No such account");
+            throw MailException.noSuchAccount();
         }
         return this;
     }

@@ -1,6 +1,7 @@
 package io.culver.mailbox.owner;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.culver.mailbox.limits.CheckpointLimits;
 import io.culver.mailbox.limits.MemoryLimits;
 import io.culver.mailbox.store.AccountLog;
 import io.culver.mailbox.store.Head;
@@ -165,8 +166,7 @@ final class DamagedAccounts {
 
     /** As {@link #head}, but fails with {@code NO_SUCH_ACCOUNT} if the account has no log. */
     Head requireHead(AccountId account) {
-        return head(account)
-                .orElseThrow(() -> new MailException(MailError.NO_SUCH_ACCOUNT, "No such account"));
+        return head(account).orElseThrow(MailException::noSuchAccount);
     }
 
     /** As {@link #head(AccountId)}, with the outline. */
@@ -231,5 +231,22 @@ final class DamagedAccounts {
         log.atInfo()
                 .addKeyValue("account", account)
                 .log("Account is sound again and accepts changes");
+    }
+
+    /** Repeats a read, from the head of then, if a new checkpoint has overtaken it. */
+    static <T> T readStable(Head first, Supplier<Head> latest, Function<Head, T> read) {
+        Head head = first;
+        for (int attempt = 0; attempt < CheckpointLimits.LOAD_ATTEMPTS; attempt++) {
+            try {
+                return read.apply(head);
+            } catch (MailException failure) {
+                Head now = latest.get();
+                if (now.checkpoint().equals(head.checkpoint())) {
+                    throw failure;
+                }
+                head = now;
+            }
+        }
+        throw replaced();
     }
 }

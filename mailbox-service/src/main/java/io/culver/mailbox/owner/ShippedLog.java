@@ -10,7 +10,6 @@ import io.culver.mailbox.domain.Checkpoint;
 import io.culver.mailbox.domain.Entry;
 import io.culver.mailbox.domain.ObjectId;
 import io.culver.mailbox.domain.Request;
-import io.culver.mailbox.limits.CheckpointLimits;
 import io.culver.mailbox.store.AppendOutcome;
 import io.culver.mailbox.store.Commit;
 import io.culver.mailbox.store.CommitId;
@@ -65,7 +64,7 @@ public final class ShippedLog {
 
     /** The entries after this one. Replays nothing. */
     public Page after(Head head, EntryId known) {
-        return stable(head, it -> read(it, known));
+        return DamagedAccounts.readStable(head, this::head, it -> read(it, known));
     }
 
     private Page read(Head head, EntryId known) {
@@ -86,7 +85,7 @@ public final class ShippedLog {
 
     /** Some entries after one that is not the last. None if they are swept. */
     List<Octets> entriesAfter(ModSeq seq) {
-        return stable(head(), it -> entriesAfter(it, seq));
+        return DamagedAccounts.readStable(head(), this::head, it -> entriesAfter(it, seq));
     }
 
     private List<Octets> entriesAfter(Head head, ModSeq seq) {
@@ -124,32 +123,13 @@ public final class ShippedLog {
         return page.stream().map(LogEntry::entry).toList();
     }
 
-    /** Repeats a read that a checkpoint has overtaken. */
-    private <T> T stable(Head first, Function<Head, T> read) {
-        Head head = first;
-        for (int attempt = 0; attempt < CheckpointLimits.LOAD_ATTEMPTS; attempt++) {
-            try {
-                return read.apply(head);
-            } catch (MailException failure) {
-                Head now = head();
-                if (now.checkpoint().equals(head.checkpoint())) {
-                    throw failure;
-                }
-                head = now;
-            }
-        }
-        throw DamagedAccounts.replaced();
-    }
-
     private Head head() {
-        return environment
-                .log()
-                .head(account)
-                .orElseThrow(() -> new MailException(MailError.NO_SUCH_ACCOUNT, "No such account"));
+        return environment.log().head(account).orElseThrow(MailException::noSuchAccount);
     }
 
     private <T> T past(Function<PastReader, T> read) {
-        return stable(head(), it -> read.apply(new PastReader(account, environment, it)));
+        return DamagedAccounts.readStable(
+                head(), this::head, it -> read.apply(new PastReader(account, environment, it)));
     }
 
     /** The earliest state whose contents and last entry are retained. */

@@ -11,7 +11,6 @@ import io.culver.mailbox.store.Head;
 import io.culver.mailbox.store.OutlinedHead;
 import io.culver.model.AccountId;
 import io.culver.model.EntryHash;
-import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.MailboxId;
 import io.culver.model.ModSeq;
@@ -183,7 +182,7 @@ final class Timeline {
 
     private OutlinedHead readOutline() {
         environment.metrics().headRead();
-        OutlinedHead read = damaged.outlinedHead(account).orElseThrow(Timeline::noSuchAccount);
+        OutlinedHead read = damaged.outlinedHead(account).orElseThrow(MailException::noSuchAccount);
         read.head().requireReadable();
         OutlinedAccount before = outlined;
         if (before != null) {
@@ -372,22 +371,7 @@ final class Timeline {
     }
 
     private LoadedAccount loadFromLatest(Head latest, LongConsumer expect) {
-        Head head = latest;
-        for (int attempt = 1; ; attempt++) {
-            try {
-                return load(head, expect);
-            } catch (MailException failure) {
-                Head now = head();
-                boolean wasReplaced = !now.checkpoint().equals(head.checkpoint());
-                if (!wasReplaced) {
-                    throw failure;
-                }
-                if (attempt == CheckpointLimits.LOAD_ATTEMPTS) {
-                    throw DamagedAccounts.replaced();
-                }
-                head = now;
-            }
-        }
+        return DamagedAccounts.readStable(latest, this::head, head -> load(head, expect));
     }
 
     private LoadedAccount load(Head head, LongConsumer expect) {
@@ -421,13 +405,9 @@ final class Timeline {
      */
     Head head() {
         environment.metrics().headRead();
-        Head head = damaged.head(account).orElseThrow(Timeline::noSuchAccount);
+        Head head = damaged.head(account).orElseThrow(MailException::noSuchAccount);
         head.requireReadable();
         return head;
-    }
-
-    private static MailException noSuchAccount() {
-        return new MailException(MailError.NO_SUCH_ACCOUNT, "No such account");
     }
 
     /**

@@ -11,7 +11,6 @@ import io.culver.mailbox.domain.NewContents;
 import io.culver.mailbox.domain.NewLife;
 import io.culver.mailbox.domain.ObjectId;
 import io.culver.mailbox.domain.Request;
-import io.culver.mailbox.limits.CheckpointLimits;
 import io.culver.mailbox.limits.MailboxLimits;
 import io.culver.mailbox.limits.RetentionLimits;
 import io.culver.mailbox.store.Commit;
@@ -99,21 +98,7 @@ public final class WholeState {
      * entries after that. Fails with {@code NO_SUCH_ACCOUNT}.
      */
     public Map<QuotaResource, QuotaSetting> quotaSettings() {
-        Head head = head();
-        for (int attempt = 1; ; attempt++) {
-            try {
-                return quotaSettings(head);
-            } catch (MailException failure) {
-                Head now = head();
-                if (now.checkpoint().equals(head.checkpoint())) {
-                    throw failure;
-                }
-                if (attempt == CheckpointLimits.LOAD_ATTEMPTS) {
-                    throw DamagedAccounts.replaced();
-                }
-                head = now;
-            }
-        }
+        return DamagedAccounts.readStable(head(), this::head, this::quotaSettings);
     }
 
     private Map<QuotaResource, QuotaSetting> quotaSettings(Head head) {
@@ -135,10 +120,7 @@ public final class WholeState {
     }
 
     private Head head() {
-        return environment
-                .log()
-                .head(account)
-                .orElseThrow(() -> new MailException(MailError.NO_SUCH_ACCOUNT, "No such account"));
+        return environment.log().head(account).orElseThrow(MailException::noSuchAccount);
     }
 
     /** Whether the log or its retained past has this entry. */

@@ -1,7 +1,6 @@
 package io.culver.node.admin.account;
 
 import io.culver.model.LoginName;
-import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.node.frame.access.Access;
 import io.culver.node.frame.api.Argument;
@@ -33,8 +32,7 @@ public record UndeleteAccount(
                         account,
                         entry -> {
                             if (on.hides(entry.account())) {
-                                throw new MailException(
-                                        MailError.NO_SUCH_ACCOUNT, "No such account");
+                                throw MailException.noSuchAccount();
                             }
                             access.requireUnprotected(on.caller(), entry.account());
                             entry.names().forEach(on.accounts().names()::requireNoGroup);

@@ -93,7 +93,7 @@ public record ChangeSender(
                     MailError.CANNOT, "only single users can send for an account, not " + user);
         }
         if (found.account().isEmpty() && Grantee.isChosenByAdministrator(on.caller())) {
-            throw new MailException(MailError.NO_SUCH_ACCOUNT, "No such account");
+            throw MailException.noSuchAccount();
         }
     }
 

@@ -131,7 +131,7 @@ public record ShareMailbox(
 
     private static void requireExisting(AclIdentifier identifier) {
         if (identifier instanceof AclIdentifier.User user && user.account().isEmpty()) {
-            throw new MailException(MailError.NO_SUCH_ACCOUNT, "No such account");
+            throw MailException.noSuchAccount();
         }
     }
 

@@ -84,7 +84,7 @@ final class CassandraAccountLog implements AccountLog {
             tail = table.tail(account, since, limit, LOCAL_SERIAL);
         }
         if (tail.hasNoLog()) {
-            throw noSuchAccount();
+            throw MailException.noSuchAccount();
         }
         if (!tail.isWholeAfter(since)) {
             throw new MailException(MailError.CORRUPTION, "The requested log entries were trimmed");
@@ -114,7 +114,7 @@ final class CassandraAccountLog implements AccountLog {
         } catch (MailException e) {
             return new AppendOutcome.Unknown();
         }
-        Head head = found.orElseThrow(CassandraAccountLog::noSuchAccount);
+        Head head = found.orElseThrow(MailException::noSuchAccount);
         if (head.endsAtSameEntryAs(expected)) {
             head.requireOpen();
             throw new MailException(
@@ -132,7 +132,7 @@ final class CassandraAccountLog implements AccountLog {
             case APPLIED -> true;
             case NOT_APPLIED ->
                     table.head(account, LOCAL_SERIAL)
-                            .orElseThrow(CassandraAccountLog::noSuchAccount)
+                            .orElseThrow(MailException::noSuchAccount)
                             .checkpoint()
                             .equals(Optional.of(next));
             case NOT_DONE -> throw CqlClient.unavailable();
@@ -147,7 +147,7 @@ final class CassandraAccountLog implements AccountLog {
             case NOT_APPLIED ->
                     next.isReachedBy(
                             table.head(account, LOCAL_SERIAL)
-                                    .orElseThrow(CassandraAccountLog::noSuchAccount));
+                                    .orElseThrow(MailException::noSuchAccount));
             case NOT_DONE, UNKNOWN -> throw CqlClient.unavailable();
         };
     }
@@ -158,7 +158,7 @@ final class CassandraAccountLog implements AccountLog {
             case APPLIED -> {}
             case NOT_APPLIED -> {
                 if (table.head(account, LOCAL_SERIAL).isEmpty()) {
-                    throw noSuchAccount();
+                    throw MailException.noSuchAccount();
                 }
             }
             case NOT_DONE, UNKNOWN -> throw CqlClient.unavailable();
@@ -171,9 +171,5 @@ final class CassandraAccountLog implements AccountLog {
             case APPLIED, NOT_APPLIED -> {}
             case NOT_DONE, UNKNOWN -> throw CqlClient.unavailable();
         }
-    }
-
-    private static MailException noSuchAccount() {
-        return new MailException(MailError.NO_SUCH_ACCOUNT, "No such account");
     }
 }

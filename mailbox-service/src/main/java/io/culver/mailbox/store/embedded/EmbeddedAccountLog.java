@@ -233,8 +233,7 @@ final class EmbeddedAccountLog implements AccountLog {
     }
 
     private Head existing(AccountId account) {
-        return head(account)
-                .orElseThrow(() -> new MailException(MailError.NO_SUCH_ACCOUNT, "No such account"));
+        return head(account).orElseThrow(MailException::noSuchAccount);
     }
 
     private static void putHead(Batch batch, AccountId account, Head head) {

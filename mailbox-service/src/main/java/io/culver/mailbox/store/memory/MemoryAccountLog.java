@@ -99,7 +99,7 @@ public final class MemoryAccountLog implements AccountLog {
     private Log log(AccountId account) {
         Log log = logs.get(account);
         if (log == null) {
-            throw new MailException(MailError.NO_SUCH_ACCOUNT, "No such account");
+            throw MailException.noSuchAccount();
         }
         return log;
     }

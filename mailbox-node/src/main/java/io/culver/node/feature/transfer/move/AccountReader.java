@@ -313,7 +313,7 @@ public final class AccountReader {
         return store.accountLog()
                 .head(account)
                 .filter(it -> !it.isClosed() || owners.guard().keeps(account))
-                .orElseThrow(() -> new MailException(MailError.NO_SUCH_ACCOUNT, "No such account"));
+                .orElseThrow(MailException::noSuchAccount);
     }
 
     private void readObjects(AccountId account, Set<ObjectId> known, Consumer<AccountPart> out) {
