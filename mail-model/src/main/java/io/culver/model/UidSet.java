@@ -31,6 +31,12 @@ public final class UidSet implements Iterable<Uid> {
         return new Builder().add(first, last).build();
     }
 
+    public static UidSet copyOf(Iterable<Uid> uids) {
+        Builder all = builder();
+        uids.forEach(all::add);
+        return all.build();
+    }
+
     public static Builder builder() {
         return new Builder();
     }

@@ -4,7 +4,6 @@ import io.culver.model.Cause;
 import io.culver.model.LimitException;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
-import java.time.Duration;
 
 /**
  * The limits of {@link AccountLimits} that a caller can exceed, and the error that the caller
@@ -41,10 +40,5 @@ public enum AccountLimit {
     /** A refusal that adds the figures. */
     public MailException refusal(String details) {
         return new LimitException(this, error, text + ": " + details);
-    }
-
-    /** A refusal that sheds load, with the time to wait. */
-    public MailException refusal(Duration retryAfter) {
-        return new LimitException(this, error, text, retryAfter);
     }
 }

@@ -57,7 +57,6 @@ public final class Passwords implements AutoCloseable {
     private final Map<Octets, FutureTask<Optional<PasswordHash>>> underWay =
             new ConcurrentHashMap<>();
 
-    private final MeterRegistry meters;
     private final Timer hashing;
 
     /**
@@ -83,7 +82,6 @@ public final class Passwords implements AutoCloseable {
         logins = new HashingPool(hashingThreads, cores, queue, AccountLimits.HASHING_WAIT);
         newPasswords = HashingPool.patient(Math.ceilDiv(hashingThreads, 4), cores);
         verified = new VerifiedCredentials(clock, remembered, HeapShare.VERIFIED_PASSWORDS.size());
-        this.meters = meters;
         // An alarm on a counter misses the first refusals unless the counter exists before them.
         meters.counter("culver_limit_hits_total", "limit", "hashing-wait");
         hashing = meters.timer("culver_password_hash_seconds");
@@ -124,7 +122,8 @@ public final class Passwords implements AutoCloseable {
     private PasswordHash hash(Secret password, Urgency urgency) {
         requireAcceptable(password);
         return newPasswords.run(
-                urgency.position, () -> timed(() -> argon2.hash(OpaqueString.of(password))));
+                urgency.position,
+                () -> hashing.record(() -> argon2.hash(OpaqueString.of(password))));
     }
 
     /** As {@link Argon2#ofNobody}. */
@@ -256,7 +255,7 @@ public final class Passwords implements AutoCloseable {
         }
         Secret prepared = OpaqueString.of(password);
         Optional<byte[]> salt = Argon2.saltOf(mended); // keeps its mark
-        return timed(
+        return hashing.record(
                 () -> salt.isPresent() ? argon2.hash(prepared, salt.get()) : argon2.hash(prepared));
     }
 
@@ -277,16 +276,7 @@ public final class Passwords implements AutoCloseable {
     private boolean matches(PasswordHash stored, Secret password) {
         PasswordVerifier verifier = HashSchemes.verifier(stored);
         return OpaqueString.hashedForms(password).stream()
-                .anyMatch(form -> timed(() -> verifier.matches(form)));
-    }
-
-    private <T> T timed(Supplier<T> step) {
-        Timer.Sample sample = Timer.start(meters);
-        try {
-            return step.get();
-        } finally {
-            sample.stop(hashing);
-        }
+                .anyMatch(form -> hashing.record(() -> verifier.matches(form)));
     }
 
     private static boolean isAcceptable(Secret password) {

@@ -123,9 +123,7 @@ public final class MtaLogins {
                         .map(Line::text)
                         .collect(Collectors.joining("\n"));
         Octets value = Octets.ofUtf8(text);
-        return row.isPresent()
-                ? owned.replace(row.get(), value)
-                : owned.add(new Registry.Row(section(name), key(name), value));
+        return Registry.put(owned, row, new Registry.Row(section(name), key(name), value));
     }
 
     /**

@@ -14,6 +14,7 @@ import io.culver.model.MailException;
 import io.culver.model.MailboxName;
 import io.culver.model.NameForm;
 import io.culver.model.OpId;
+import io.culver.model.Optionals;
 import io.culver.model.Origin;
 import io.culver.model.SpecialUse;
 import io.culver.model.Undelivered;
@@ -29,7 +30,6 @@ import io.culver.proto.client.Calls;
 import io.culver.proto.mailbox.v1.AppendRequest;
 import io.culver.proto.mailbox.v1.AppendResponse;
 import io.culver.proto.mailbox.v1.CreateRequest;
-import io.culver.proto.mailbox.v1.DirectoryGrpc;
 import io.culver.proto.mailbox.v1.FiledEmail;
 import io.culver.proto.mailbox.v1.FiltersGrpc;
 import io.culver.proto.mailbox.v1.FindRecipientRequest;
@@ -85,31 +85,21 @@ public final class GrpcMailStore implements MailStore {
 
     @Override
     public Optional<Recipient> find(LoginName address) {
-        Channel node = nodes.ofKey(address.value());
         var request =
                 FindRecipientRequest.newBuilder()
                         .setAddress(address.value())
                         .setForDelivery(true)
                         .setStoresSuspended(true)
                         .build();
-        try {
-            FindRecipientResponse found =
-                    calls.read(() ->
-                            Calls.within(CallLimits.CALL, DirectoryGrpc.newBlockingStub(node))
-                                    .findRecipient(request));
-            return Optional.of(
-                    new Recipient(
-                            IdCodec.accountId(found.getAccountId()),
-                            new LoginName(
-                                    found.getIsCatchAll()
-                                            ? found.getCatchAllUser()
-                                            : found.getUser()),
-                            found.getDetail(),
-                            found.getIsSuspended()));
-        } catch (MailException refusal) {
-            refusal.rethrowUnless(MailError.NO_SUCH_ACCOUNT);
-            return Optional.empty();
-        }
+        return RecipientCall.find(nodes, calls, request).map(GrpcMailStore::recipient);
+    }
+
+    private static Recipient recipient(FindRecipientResponse found) {
+        return new Recipient(
+                IdCodec.accountId(found.getAccountId()),
+                new LoginName(found.getIsCatchAll() ? found.getCatchAllUser() : found.getUser()),
+                found.getDetail(),
+                found.getIsSuspended());
     }
 
     @Override
@@ -246,13 +236,10 @@ public final class GrpcMailStore implements MailStore {
                         .setAccountId(IdCodec.encode(account))
                         .setOnlyIfNew(true);
         request.addSeenBuilder().setKey(key).setSeconds((int) time.toSeconds());
-        try {
-            calls.change(request, it -> filters(account).remember(it.build()));
-            return true;
-        } catch (MailException refusal) {
-            refusal.rethrowUnless(MailError.ALREADY_EXISTS);
-            return false;
-        }
+        return Optionals.unless(
+                        MailError.ALREADY_EXISTS,
+                        () -> calls.change(request, it -> filters(account).remember(it.build())))
+                .isPresent();
     }
 
     @Override

@@ -3,8 +3,6 @@ package io.culver.lmtp.grpc;
 import io.culver.lmtp.lookup.Owners;
 import io.culver.model.AccountId;
 import io.culver.model.LoginName;
-import io.culver.model.MailError;
-import io.culver.model.MailException;
 import io.culver.model.Undelivered;
 import io.culver.proto.IdCodec;
 import io.culver.proto.client.CallLimits;
@@ -13,7 +11,6 @@ import io.culver.proto.mailbox.v1.CheckLoginRequest;
 import io.culver.proto.mailbox.v1.DirectoryGrpc;
 import io.culver.proto.mailbox.v1.ExpandGroupRequest;
 import io.culver.proto.mailbox.v1.FindRecipientRequest;
-import io.culver.proto.mailbox.v1.FindRecipientResponse;
 import io.culver.proto.mailbox.v1.HasRoomRequest;
 import io.culver.proto.mailbox.v1.QuotasGrpc;
 import io.culver.proto.mailbox.v1.SubmissionGrpc;
@@ -42,19 +39,13 @@ public final class GrpcOwners implements Owners {
                         .setForSending(purpose == Owners.Purpose.SENDING)
                         .setForDelivery(purpose == Owners.Purpose.DELIVERY)
                         .build();
-        try {
-            FindRecipientResponse found =
-                    calls.read(() -> directory(address).findRecipient(request));
-            return Optional.of(
-                    new Owners.Owner(
-                            IdCodec.accountId(found.getAccountId()),
-                            found.getSendersList(),
-                            found.getIsCatchAll(),
-                            found.getIsSuspended()));
-        } catch (MailException refusal) {
-            refusal.rethrowUnless(MailError.NO_SUCH_ACCOUNT);
-            return Optional.empty();
-        }
+        return RecipientCall.find(nodes, calls, request)
+                .map(found ->
+                        new Owners.Owner(
+                                IdCodec.accountId(found.getAccountId()),
+                                found.getSendersList(),
+                                found.getIsCatchAll(),
+                                found.getIsSuspended()));
     }
 
     @Override

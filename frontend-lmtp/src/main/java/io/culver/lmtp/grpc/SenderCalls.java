@@ -2,12 +2,9 @@ package io.culver.lmtp.grpc;
 
 import io.culver.model.AccountId;
 import io.culver.model.LoginName;
-import io.culver.model.MailError;
 import io.culver.model.Optionals;
 import io.culver.proto.IdCodec;
-import io.culver.proto.client.CallLimits;
 import io.culver.proto.client.Calls;
-import io.culver.proto.mailbox.v1.DirectoryGrpc;
 import io.culver.proto.mailbox.v1.FindRecipientRequest;
 import io.culver.proto.mailbox.v1.FindRecipientResponse;
 import io.culver.proto.routing.Nodes;
@@ -73,11 +70,6 @@ record SenderCalls(Nodes nodes, Calls calls) {
                         .setForLookup(true)
                         .setForSending(withSenders)
                         .build();
-        var directory = DirectoryGrpc.newBlockingStub(nodes.ofKey(address.value()));
-        return Optionals.unless(
-                MailError.NO_SUCH_ACCOUNT,
-                () ->
-                        calls.read(() ->
-                                Calls.within(CallLimits.CALL, directory).findRecipient(request)));
+        return RecipientCall.find(nodes, calls, request);
     }
 }

@@ -2,9 +2,7 @@ package io.culver.mime.text;
 
 import io.culver.model.BodyFields;
 import io.culver.model.BodyPart;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -31,18 +29,11 @@ public final class AttachedDocuments {
     /** Returns these parts in the order of the message, including those of embedded messages. */
     public static List<BodyPart.Leaf> of(BodyPart message) {
         List<BodyPart.Leaf> found = new ArrayList<>();
-        Deque<BodyPart> next = new ArrayDeque<>();
-        next.push(message);
-        while (!next.isEmpty()) {
-            switch (next.pop()) {
-                case BodyPart.Leaf leaf -> {
-                    if (leaf.body().length() > 0 && mayBeDocument(leaf.fields())) {
-                        found.add(leaf);
-                    }
-                }
-                case BodyPart.Multipart multipart ->
-                        multipart.parts().reversed().forEach(next::push);
-                case BodyPart.Embedded embedded -> next.push(embedded.content());
+        for (BodyPart part : TextSpans.parts(message)) {
+            if (part instanceof BodyPart.Leaf leaf
+                    && leaf.body().length() > 0
+                    && mayBeDocument(leaf.fields())) {
+                found.add(leaf);
             }
         }
         return found;

@@ -10,6 +10,7 @@ import io.culver.model.DataSize;
 import io.culver.model.EmailId;
 import io.culver.model.Octets;
 import io.culver.model.Span;
+import java.io.ByteArrayOutputStream;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -53,6 +54,13 @@ public final class BlobReader {
      */
     public void read(EmailId email, Blob blob, Span range, Sink sink) {
         read(blob, range, index -> stored(email, blob, index), sink);
+    }
+
+    /** Returns a range in one piece. */
+    public Octets readAll(EmailId email, Blob blob, Span range) {
+        var octets = new ByteArrayOutputStream();
+        read(email, blob, range, (piece, _) -> octets.writeBytes(piece.toArray()));
+        return Octets.wrap(octets.toByteArray());
     }
 
     /**

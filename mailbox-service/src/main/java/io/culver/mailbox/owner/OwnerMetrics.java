@@ -170,14 +170,14 @@ public final class OwnerMetrics {
                 .forEach(it -> builder.addLink(Span.fromContext(it.trace()).getSpanContext()));
         Span span = builder.startSpan();
         try (Scope _ = span.makeCurrent()) {
-            return time(commits, commit);
+            return commits.record(commit);
         } finally {
             span.end();
         }
     }
 
     <T> T timeSweep(Supplier<T> sweep) {
-        return time(sweeps, sweep);
+        return sweeps.record(sweep);
     }
 
     void swept(int contents) {
@@ -189,16 +189,7 @@ public final class OwnerMetrics {
     }
 
     <T> T timeLoad(Supplier<T> load) {
-        return time(loads, load);
-    }
-
-    private <T> T time(Timer timer, Supplier<T> step) {
-        Timer.Sample sample = Timer.start(meters);
-        try {
-            return step.get();
-        } finally {
-            sample.stop(timer);
-        }
+        return loads.record(load);
     }
 
     void grouped(int entries) {

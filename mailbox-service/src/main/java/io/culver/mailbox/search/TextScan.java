@@ -34,7 +34,6 @@ import io.culver.model.Span;
 import io.culver.model.time.Clocks;
 import io.culver.runtime.Waits;
 import io.culver.runtime.schedule.Step;
-import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
 import java.time.Clock;
 import java.time.Duration;
@@ -323,20 +322,12 @@ public final class TextScan {
                 requireTime();
             }
             try {
-                return octetsOf(reader, email, meta, span);
+                return reader.readAll(email, Blob.of(meta), span);
             } catch (MailException failure) {
                 // That reader fetches several messages at once, of which another may be damaged.
                 failure.rethrowUnless(MailError.CORRUPTION);
-                return octetsOf(new BlobReader(octets, account), email, meta, span);
+                return new BlobReader(octets, account).readAll(email, Blob.of(meta), span);
             }
-        }
-
-        private static Octets octetsOf(
-                BlobReader reader, EmailId email, MessageMeta meta, Span span) {
-            var octets = new ByteArrayOutputStream();
-            reader.read(
-                    email, Blob.of(meta), span, (piece, _) -> octets.writeBytes(piece.toArray()));
-            return Octets.wrap(octets.toByteArray());
         }
     }
 }

@@ -1,8 +1,10 @@
 package io.culver.search.index;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.culver.search.limits.SearchLimits;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
 import org.apache.lucene.index.QueryTimeout;
 
 /** Stops work whose caller no longer waits. Thread-safe. */
@@ -35,5 +37,17 @@ public final class Cancellation implements QueryTimeout {
             throw e.getCause() instanceof RuntimeException failure ? failure : e;
         }
         throw new CancelledException();
+    }
+
+    /** As {@link #await}, and runs {@code progress} regularly until the work has ended. */
+    public void await(CompletableFuture<?> work, Runnable progress) {
+        long millis = SearchLimits.PROGRESS_INTERVAL.toMillis();
+        while (!work.isDone() && !shouldExit()) {
+            progress.run();
+            await(
+                    work.handle((_, _) -> true)
+                            .completeOnTimeout(false, millis, TimeUnit.MILLISECONDS));
+        }
+        await(work);
     }
 }

@@ -1,19 +1,15 @@
 package io.culver.search.upkeep;
 
 import io.culver.model.AccountId;
-import io.culver.model.ModSeq;
 import io.culver.search.copy.CopyReader;
 import io.culver.search.copy.CopyScheduler;
 import io.culver.search.index.Cancellation;
 import io.culver.search.index.OpenIndexes;
 import io.culver.search.ingest.AccountFeed;
 import io.culver.search.ingest.LogFollower;
-import io.culver.search.limits.SearchLimits;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 
 /** Deletes an account's index and its copy, and builds the index again from the mail. */
 public final class RebuildIndex {
@@ -52,29 +48,11 @@ public final class RebuildIndex {
         copies.suspend(account); // an upload of the old index may still be running
         try {
             indexes.delete(account);
-            await(account, follower.start(account), all, progress, caller);
+            caller.await(follower.start(account), () -> progress.indexed(messages(account), all));
         } finally {
             copies.resume(account);
         }
         progress.indexed(messages(account), all);
-    }
-
-    private void await(
-            AccountId account,
-            CompletableFuture<ModSeq> run,
-            long all,
-            Progress progress,
-            Cancellation caller) {
-        while (!run.isDone() && !caller.shouldExit()) {
-            progress.indexed(messages(account), all);
-            caller.await(
-                    run.handle((_, _) -> true)
-                            .completeOnTimeout(
-                                    false,
-                                    SearchLimits.PROGRESS_INTERVAL.toMillis(),
-                                    TimeUnit.MILLISECONDS));
-        }
-        caller.await(run);
     }
 
     private long messages(AccountId account) {

@@ -22,7 +22,6 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.TimeUnit;
 import org.roaringbitmap.longlong.LongIterator;
 import org.roaringbitmap.longlong.Roaring64NavigableMap;
 import org.slf4j.Logger;
@@ -104,7 +103,9 @@ public final class VerifyIndex implements AutoCloseable {
                             new LogFollower(
                                     feed, freshIndexes, lucene, documents, metrics, (_, _) -> {})) {
 
-                await(freshFollower.start(account), freshFollower, out, caller);
+                caller.await(
+                        freshFollower.start(account),
+                        () -> out.progress(freshFollower.messages(), 0));
                 caller.await(follower.start(account)); // so that both contain the same changes
                 compare(account, freshIndexes, freshFollower.messages(), out);
                 freshIndexes.delete(account);
@@ -123,23 +124,6 @@ public final class VerifyIndex implements AutoCloseable {
         } catch (IOException | UncheckedIOException e) {
             log.atWarn().setCause(e).log("Index of a verification stays until the next start");
         }
-    }
-
-    private static void await(
-            CompletableFuture<ModSeq> run,
-            LogFollower freshFollower,
-            Listener out,
-            Cancellation caller) {
-        while (!run.isDone()) {
-            out.progress(freshFollower.messages(), 0);
-            caller.await(
-                    run.handle((_, _) -> true)
-                            .completeOnTimeout(
-                                    false,
-                                    SearchLimits.PROGRESS_INTERVAL.toMillis(),
-                                    TimeUnit.MILLISECONDS));
-        }
-        caller.await(run);
     }
 
     private void compare(AccountId account, OpenIndexes freshIndexes, long messages, Listener out)

@@ -159,14 +159,8 @@ public final class AccountMoves {
      * Adds the account of a {@link PackedAccount}, whole or not at all. It begins a new life.
      *
      * @param file its name, for errors
-     * @return what was dropped, in words
+     * @param later the choice about the account's deleted copy
      */
-    public List<String> unpack(Opener from, String file, Terms terms, LongConsumer progress)
-            throws IOException {
-        return unpack(from, file, terms, Later.LOCK, progress).dropped();
-    }
-
-    /** The same, with a choice about the account's deleted copy. */
     public Unpacked unpack(
             Opener from, String file, Terms terms, Later later, LongConsumer progress)
             throws IOException {

@@ -77,8 +77,6 @@ public final class SampleMail {
                             Optional.of(generated.received()),
                             mailbox.value()));
         }
-        var uids = UidSet.builder();
-        mail.append(mailbox, batch).uids().forEach(uids::add);
-        return uids.build();
+        return UidSet.copyOf(mail.append(mailbox, batch).uids());
     }
 }

@@ -80,7 +80,8 @@ public final class SourceChanges {
                             put(uidsByChange, new FlagChange.Add(added), uid);
                             put(uidsByChange, new FlagChange.Remove(removed), uid);
                         });
-        uidsByChange.forEach((change, uids) -> mail.store(mailbox.get(), uidSet(uids), change));
+        uidsByChange.forEach(
+                (change, uids) -> mail.store(mailbox.get(), UidSet.copyOf(uids), change));
         return found;
     }
 
@@ -98,8 +99,9 @@ public final class SourceChanges {
         List<Uid> uids = new ArrayList<>();
         long found = find(mailbox.get(), digests, it -> it, (_, uid) -> uids.add(uid));
         if (found > 0) {
-            mail.store(mailbox.get(), uidSet(uids), new FlagChange.Add(Flags.of(Flag.DELETED)));
-            mail.expunge(mailbox.get(), uidSet(uids));
+            mail.store(
+                    mailbox.get(), UidSet.copyOf(uids), new FlagChange.Add(Flags.of(Flag.DELETED)));
+            mail.expunge(mailbox.get(), UidSet.copyOf(uids));
         }
         return found;
     }
@@ -137,11 +139,5 @@ public final class SourceChanges {
         if (!change.flags().isEmpty()) {
             uidsByChange.computeIfAbsent(change, _ -> new ArrayList<>()).add(uid);
         }
-    }
-
-    private static UidSet uidSet(List<Uid> uids) {
-        UidSet.Builder set = UidSet.builder();
-        uids.forEach(set::add);
-        return set.build();
     }
 }

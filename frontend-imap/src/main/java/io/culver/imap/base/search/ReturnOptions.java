@@ -151,9 +151,7 @@ public record ReturnOptions(
      */
     public UidSet saved(List<Uid> found) {
         if (savesAll()) {
-            UidSet.Builder all = UidSet.builder();
-            found.forEach(all::add);
-            return all.build();
+            return UidSet.copyOf(found);
         }
         if (found.isEmpty()) {
             return UidSet.EMPTY;

@@ -75,10 +75,10 @@ public final class SortOrderContext implements SearchContext {
         } catch (MailException _) {
             return; // the client keeps the old result; the next update includes this change
         }
-        UidSet present = setOf(now);
-        newResults.send(present.minus(setOf(result)), selected, out);
+        UidSet present = UidSet.copyOf(now);
+        newResults.send(present.minus(UidSet.copyOf(result)), selected, out);
         remove(uid -> !present.contains(uid), view, out);
-        UidSet before = setOf(result);
+        UidSet before = UidSet.copyOf(result);
         send(Kind.ADDTO, runs(now, uid -> !before.contains(uid)), view, out);
         result = now;
     }
@@ -124,11 +124,5 @@ public final class SortOrderContext implements SearchContext {
                             .toList();
             out.send(new ContextUpdate(correlator, isUid, kind, edits));
         }
-    }
-
-    private static UidSet setOf(List<Uid> uids) {
-        UidSet.Builder set = UidSet.builder();
-        uids.forEach(set::add);
-        return set.build();
     }
 }

@@ -15,7 +15,6 @@ import io.culver.model.MessageMeta;
 import io.culver.model.Octets;
 import io.culver.model.Sha256;
 import io.culver.model.Span;
-import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
 import java.security.MessageDigest;
 import java.util.ArrayList;
@@ -48,9 +47,7 @@ record StoredMessage(EmailId email, MessageMeta meta, BlobReader reader) {
     }
 
     private Octets octets(Span span) {
-        var octets = new ByteArrayOutputStream();
-        reader.read(email, Blob.of(meta), span, (it, _) -> octets.writeBytes(it.toArray()));
-        return Octets.wrap(octets.toByteArray());
+        return reader.readAll(email, Blob.of(meta), span);
     }
 
     /**

@@ -69,9 +69,7 @@ final class UndoPlan {
 
     private void putBack(MailboxState mailbox) {
         Map<Uid, Trail> here = trails.existingIn(mailbox.id());
-        UidSet.Builder uids = UidSet.builder();
-        here.keySet().forEach(uids::add);
-        mailbox.messages().select(uids.build()).stream()
+        mailbox.messages().select(UidSet.copyOf(here.keySet())).stream()
                 .flatMap(SelectedRows::stream)
                 .forEach(it ->
                         putBack(mailbox.id(), it, Objects.requireNonNull(here.get(it.uid()))));
