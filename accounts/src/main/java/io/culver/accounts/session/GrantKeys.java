@@ -5,6 +5,7 @@ import io.culver.accounts.store.GrantRecords;
 import io.culver.model.MailException;
 import io.culver.model.Octets;
 import io.culver.model.time.Clocks;
+import io.culver.runtime.Locks;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -85,12 +86,7 @@ final class GrantKeys {
     }
 
     private Pair renew() {
-        lock.lock();
-        try {
-            return fresh().orElseGet(this::addAnywhere);
-        } finally {
-            lock.unlock();
-        }
+        return Locks.get(lock, () -> fresh().orElseGet(this::addAnywhere));
     }
 
     /** Replaces this node's key if other nodes could not read it. To be called regularly. */

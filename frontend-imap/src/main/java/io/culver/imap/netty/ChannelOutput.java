@@ -4,6 +4,7 @@ import io.culver.imap.limits.ClientLimit;
 import io.culver.imap.limits.FrontendLimits;
 import io.culver.imap.limits.LimitHits;
 import io.culver.imap.session.DisconnectedException;
+import io.culver.runtime.Locks;
 import io.culver.runtime.memory.Lease;
 import io.culver.runtime.memory.TransferClient;
 import io.netty.buffer.ByteBuf;
@@ -145,11 +146,6 @@ final class ChannelOutput {
 
     /** Must be called when the channel has become writable, or was closed. */
     void wake() {
-        lock.lock();
-        try {
-            changed.signalAll();
-        } finally {
-            lock.unlock();
-        }
+        Locks.run(lock, changed::signalAll);
     }
 }

@@ -9,6 +9,7 @@ import io.culver.imap.session.DisconnectedException;
 import io.culver.imap.wire.Frame;
 import io.culver.imap.wire.LiteralStream;
 import io.culver.model.DataSize;
+import io.culver.runtime.Locks;
 import io.culver.runtime.Waits;
 import io.culver.runtime.memory.TransferClient;
 import java.nio.ByteBuffer;
@@ -226,12 +227,7 @@ final class IncomingLiteral implements LiteralStream {
     }
 
     boolean isFull() {
-        lock.lock();
-        try {
-            return waiting >= FrontendLimits.STREAM_WINDOW;
-        } finally {
-            lock.unlock();
-        }
+        return Locks.get(lock, () -> waiting >= FrontendLimits.STREAM_WINDOW);
     }
 
     private void change(Runnable change) {

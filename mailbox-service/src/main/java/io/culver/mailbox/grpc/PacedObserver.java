@@ -3,6 +3,7 @@ package io.culver.mailbox.grpc;
 import com.google.protobuf.MessageLite;
 import io.culver.mailbox.limits.MailboxLimit;
 import io.culver.mailbox.limits.WorkLimits;
+import io.culver.runtime.Locks;
 import io.culver.runtime.Waits;
 import io.culver.runtime.memory.Lease;
 import io.culver.runtime.memory.TransferClient;
@@ -47,12 +48,7 @@ final class PacedObserver<R> {
     }
 
     private void wakeUp() {
-        lock.lock();
-        try {
-            changed.signalAll();
-        } finally {
-            lock.unlock();
-        }
+        Locks.run(lock, changed::signalAll);
     }
 
     /**

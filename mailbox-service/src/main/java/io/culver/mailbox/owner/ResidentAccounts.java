@@ -5,6 +5,7 @@ import io.culver.model.AccountId;
 import io.culver.model.DataSize;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
+import io.culver.runtime.Locks;
 import io.culver.runtime.memory.HeapShare;
 import io.culver.runtime.schedule.Job;
 import io.culver.runtime.schedule.Step;
@@ -308,20 +309,10 @@ final class ResidentAccounts {
     }
 
     private void locked(Runnable step) {
-        lock.lock();
-        try {
-            step.run();
-        } finally {
-            lock.unlock();
-        }
+        Locks.run(lock, step);
     }
 
     private <T> T computeLocked(Supplier<T> step) {
-        lock.lock();
-        try {
-            return step.get();
-        } finally {
-            lock.unlock();
-        }
+        return Locks.get(lock, step);
     }
 }

@@ -14,6 +14,7 @@ import io.culver.model.EntryHash;
 import io.culver.model.MailException;
 import io.culver.model.MailboxId;
 import io.culver.model.ModSeq;
+import io.culver.runtime.Locks;
 import java.lang.ref.SoftReference;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -449,11 +450,6 @@ final class Timeline {
     }
 
     private <T> T locked(Supplier<T> step) {
-        lock.lock();
-        try {
-            return step.get();
-        } finally {
-            lock.unlock();
-        }
+        return Locks.get(lock, step);
     }
 }

@@ -9,6 +9,7 @@ import io.culver.mailbox.owner.AccountOwners;
 import io.culver.model.AccountId;
 import io.culver.model.MailboxId;
 import io.culver.model.ModSeq;
+import io.culver.runtime.Locks;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
@@ -132,12 +133,8 @@ public final class Watch implements AutoCloseable {
 
     /** The last change of the account that was announced; absent if it is not watched. */
     Optional<ModSeq> announced(AccountId account) {
-        lock.lock();
-        try {
-            return Optional.ofNullable(followed.get(account)).map(it -> it.announced);
-        } finally {
-            lock.unlock();
-        }
+        return Locks.get(
+                lock, () -> Optional.ofNullable(followed.get(account)).map(it -> it.announced));
     }
 
     /**
@@ -258,12 +255,7 @@ public final class Watch implements AutoCloseable {
 
     /** Whether the front end must watch its accounts elsewhere. */
     public boolean isLeaving() {
-        lock.lock();
-        try {
-            return isLeaving;
-        } finally {
-            lock.unlock();
-        }
+        return Locks.get(lock, () -> isLeaving);
     }
 
     /** The front end's name for operators. */
@@ -272,12 +264,7 @@ public final class Watch implements AutoCloseable {
     }
 
     int accounts() {
-        lock.lock();
-        try {
-            return followed.size();
-        } finally {
-            lock.unlock();
-        }
+        return Locks.get(lock, followed::size);
     }
 
     @Override

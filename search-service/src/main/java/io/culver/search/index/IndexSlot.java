@@ -1,6 +1,7 @@
 package io.culver.search.index;
 
 import io.culver.model.AccountId;
+import io.culver.runtime.Locks;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.Optional;
@@ -238,12 +239,7 @@ final class IndexSlot {
      * are indexed again.
      */
     void close() {
-        opening.lock();
-        try {
-            closeFiles();
-        } finally {
-            opening.unlock();
-        }
+        Locks.run(opening, this::closeFiles);
     }
 
     private void closeFiles() {

@@ -10,6 +10,7 @@ import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.ModSeq;
 import io.culver.model.time.Clocks;
+import io.culver.runtime.Locks;
 import io.culver.search.limits.SearchLimits;
 import java.io.IOException;
 import java.time.Clock;
@@ -333,12 +334,7 @@ public final class OpenIndexes implements AutoCloseable {
     }
 
     private <T> T locked(Supplier<T> action) {
-        lock.lock();
-        try {
-            return action.get();
-        } finally {
-            lock.unlock();
-        }
+        return Locks.get(lock, action);
     }
 
     /** Absent if the account's index is discarded and in use, and the caller does not wait. */
@@ -452,12 +448,7 @@ public final class OpenIndexes implements AutoCloseable {
 
         /** Deletes the index as soon as it is not in use: its files proved damaged. */
         public void discard() {
-            lock.lock();
-            try {
-                slot.discard();
-            } finally {
-                lock.unlock();
-            }
+            Locks.run(lock, slot::discard);
         }
 
         /** Discards the index if this exception means that its files are damaged or missing. */

@@ -1,6 +1,7 @@
 package io.culver.search.ingest;
 
 import io.culver.model.AccountId;
+import io.culver.runtime.Locks;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -115,12 +116,7 @@ final class FollowerThreads implements AutoCloseable {
     }
 
     private void wakeWaiting() {
-        lock.lock();
-        try {
-            isChanged.signalAll();
-        } finally {
-            lock.unlock();
-        }
+        Locks.run(lock, isChanged::signalAll);
     }
 
     /** Waits for the permit of a long run, which {@link #endLong} returns. */
@@ -144,12 +140,7 @@ final class FollowerThreads implements AutoCloseable {
 
     /** The number of accounts that wait for the permit of a long run. */
     int waiting() {
-        lock.lock();
-        try {
-            return waiting.size();
-        } finally {
-            lock.unlock();
-        }
+        return Locks.get(lock, waiting::size);
     }
 
     private AccountId next() {

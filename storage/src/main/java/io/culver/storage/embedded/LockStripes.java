@@ -1,5 +1,6 @@
 package io.culver.storage.embedded;
 
+import io.culver.runtime.Locks;
 import java.util.Collection;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
@@ -37,11 +38,6 @@ public final class LockStripes {
 
     private <T> T lockedAt(int index, Supplier<T> step) {
         Lock lock = locks[index];
-        lock.lock();
-        try {
-            return step.get();
-        } finally {
-            lock.unlock();
-        }
+        return Locks.get(lock, step);
     }
 }

@@ -8,6 +8,7 @@ import io.culver.model.AccountId;
 import io.culver.model.LoginName;
 import io.culver.model.QuotaResource;
 import io.culver.model.QuotaSetting;
+import io.culver.runtime.Locks;
 import io.culver.runtime.WritePermit;
 import java.time.Instant;
 import java.util.Collection;
@@ -32,12 +33,7 @@ final class MemoryAccountDirectory implements AccountDirectory {
     private final Map<AccountId, Deletion> deletions = new HashMap<>();
 
     private <T> T locked(Supplier<T> step) {
-        lock.lock();
-        try {
-            return step.get();
-        } finally {
-            lock.unlock();
-        }
+        return Locks.get(lock, step);
     }
 
     @Override

@@ -11,6 +11,7 @@ import io.culver.model.AccountId;
 import io.culver.model.LoginName;
 import io.culver.model.sieve.FilterMail;
 import io.culver.model.sieve.UserScripts;
+import io.culver.runtime.Locks;
 import io.micrometer.core.instrument.Counter;
 import java.time.Clock;
 import java.util.ArrayList;
@@ -113,11 +114,6 @@ final class SendingPermits implements SendingCheck {
 
     private Set<SentCounts.Target> count(AccountId account, List<SentCounts.Target> targets) {
         Lock turn = turns.get(Math.floorMod(account.hashCode(), TURNS));
-        turn.lock();
-        try {
-            return counts.reach(account, targets, clock.instant());
-        } finally {
-            turn.unlock();
-        }
+        return Locks.get(turn, () -> counts.reach(account, targets, clock.instant()));
     }
 }
