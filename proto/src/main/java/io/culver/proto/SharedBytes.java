@@ -3,8 +3,7 @@ package io.culver.proto;
 import com.google.protobuf.ByteOutput;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import io.culver.model.UncheckedIo;
 import java.nio.ByteBuffer;
 
 /** Receives the array behind protobuf's bytes, or else a copy of them. */
@@ -20,11 +19,7 @@ final class SharedBytes extends ByteOutput {
     /** The octets in an array that nobody may write to. */
     static byte[] of(ByteString octets) {
         var out = new SharedBytes(octets.size());
-        try {
-            UnsafeByteOperations.unsafeWriteTo(octets, out);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        UncheckedIo.run(() -> UnsafeByteOperations.unsafeWriteTo(octets, out));
         return out.array;
     }
 

@@ -2,8 +2,8 @@ package io.culver.storage;
 
 import io.culver.file.Presence;
 import io.culver.file.PrivateFiles;
+import io.culver.model.UncheckedIo;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -18,11 +18,9 @@ public final class BackupExpiry {
     private BackupExpiry() {}
 
     public static void write(Path backup, Instant until) {
-        try {
-            PrivateFiles.write(backup.resolve(FILE), until.truncatedTo(ChronoUnit.SECONDS) + "\n");
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        UncheckedIo.run(() ->
+                PrivateFiles.write(
+                        backup.resolve(FILE), until.truncatedTo(ChronoUnit.SECONDS) + "\n"));
     }
 
     /** Empty if the backup needs no bucket. */

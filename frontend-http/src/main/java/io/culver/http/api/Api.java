@@ -9,6 +9,7 @@ import io.culver.http.web.Site;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Network;
+import io.culver.model.UncheckedIo;
 import io.culver.model.Utf8;
 import io.culver.node.frame.access.ShowCaller;
 import io.culver.node.frame.api.Field;
@@ -26,7 +27,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.SequenceInputStream;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.util.LinkedHashMap;
@@ -258,11 +258,7 @@ public final class Api implements Site {
     }
 
     private static void write(OutputStream out, byte[] octets) {
-        try {
-            out.write(octets);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        UncheckedIo.run(() -> out.write(octets));
     }
 
     private static StoredFile upload(

@@ -16,13 +16,12 @@ import io.culver.model.InternalDate;
 import io.culver.model.MailboxId;
 import io.culver.model.Optionals;
 import io.culver.model.Span;
+import io.culver.model.UncheckedIo;
 import io.culver.model.email.EmailRow;
 import io.culver.model.email.NewEmail;
 import io.culver.model.email.ObjectIds;
 import io.culver.model.email.SetError;
-import java.io.IOException;
 import java.io.OutputStream;
-import java.io.UncheckedIOException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -212,11 +211,7 @@ record EmailCreation(MailCall call, EmailChanges changes) {
                         }
                     }
                 };
-        try {
-            message.writeTo(counter);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        UncheckedIo.run(() -> message.writeTo(counter));
         return add(place, counter.size, message);
     }
 

@@ -17,15 +17,14 @@ import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Optionals;
 import io.culver.model.Span;
+import io.culver.model.UncheckedIo;
 import io.culver.model.email.EmailRow;
 import io.culver.model.email.Piecewise;
 import io.culver.runtime.memory.HeapShare;
 import io.culver.runtime.memory.Lease;
 import io.culver.runtime.memory.TransferClient;
 import java.io.ByteArrayInputStream;
-import java.io.IOException;
 import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -221,11 +220,7 @@ public final class Blobs {
     }
 
     static InputStream cut(InputStream message, Span span) {
-        try {
-            message.skipNBytes(span.offset());
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        UncheckedIo.run(() -> message.skipNBytes(span.offset()));
         return Piecewise.of(span, PIECE, it -> read(message, (int) it.length()));
     }
 
@@ -238,10 +233,6 @@ public final class Blobs {
     }
 
     public static byte[] read(InputStream octets, int most) {
-        try {
-            return octets.readNBytes(most);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return UncheckedIo.get(() -> octets.readNBytes(most));
     }
 }

@@ -2,6 +2,7 @@ package io.culver.search.extract;
 
 import io.culver.model.MailError;
 import io.culver.model.MailException;
+import io.culver.model.UncheckedIo;
 import io.culver.runtime.Waits;
 import io.culver.search.extract.sandbox.Confinement;
 import io.culver.search.extract.wire.DocumentHead;
@@ -17,7 +18,6 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.StreamCorruptedException;
-import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;
@@ -275,11 +275,7 @@ final class Worker implements Closeable {
     public void close() {
         kill();
         Waits.within(EXIT_TIMEOUT, process::waitFor);
-        try {
-            directory.close();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        UncheckedIo.run(directory::close);
     }
 
     /** An exchange with the worker that may hang. */

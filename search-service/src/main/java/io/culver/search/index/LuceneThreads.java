@@ -1,9 +1,9 @@
 package io.culver.search.index;
 
+import io.culver.model.UncheckedIo;
 import io.culver.proto.log.LogFacts;
 import io.culver.search.limits.SearchLimits;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -36,7 +36,7 @@ public final class LuceneThreads implements Executor, AutoCloseable {
      */
     public <T> CompletableFuture<T> submit(Work<T> work) {
         try {
-            return CompletableFuture.supplyAsync(() -> doWork(work), this);
+            return CompletableFuture.supplyAsync(() -> UncheckedIo.get(work::call), this);
         } catch (RejectedExecutionException _) {
             return CompletableFuture.failedFuture(SearchLimits.Exceeded.WAITING_TASKS.refusal());
         }
@@ -50,14 +50,6 @@ public final class LuceneThreads implements Executor, AutoCloseable {
     @Override
     public void execute(Runnable work) {
         threads.execute(LogFacts.current().during(work));
-    }
-
-    private static <T> T doWork(Work<T> work) {
-        try {
-            return work.call();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 
     /** The number of waiting tasks. */

@@ -7,6 +7,7 @@ import io.culver.model.EmailId;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.ModSeq;
+import io.culver.model.UncheckedIo;
 import io.culver.proto.log.LogFacts;
 import io.culver.runtime.Waits;
 import io.culver.runtime.memory.HeapShare;
@@ -337,11 +338,7 @@ public final class LogFollower implements AutoCloseable {
         }
 
         private List<EmailId> missing(List<EmailId> emails) {
-            try {
-                return lease.index().missing(emails);
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
+            return UncheckedIo.get(() -> lease.index().missing(emails));
         }
 
         /**

@@ -6,6 +6,7 @@ import io.culver.mime.MessageInput;
 import io.culver.mime.MimeLimits;
 import io.culver.model.BodyPart;
 import io.culver.model.Span;
+import io.culver.model.UncheckedIo;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -135,10 +136,6 @@ public final class MimeParts implements AutoCloseable {
 
     @Override
     public void close() {
-        try {
-            message.close();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        UncheckedIo.run(message::close);
     }
 }

@@ -2,6 +2,7 @@ package io.culver.standalone.server;
 
 import io.culver.imap.netty.CertificateFiles;
 import io.culver.model.Secret;
+import io.culver.model.UncheckedIo;
 import io.culver.model.privacy.PrivateNetworks;
 import io.culver.standalone.config.CassandraSettings;
 import io.culver.standalone.config.ConfigurationException;
@@ -56,11 +57,7 @@ final class CassandraAccessFiles {
     }
 
     private static Secret password(Path file) {
-        try {
-            return Secret.of(KeyFiles.secret(file).stripTrailing());
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return UncheckedIo.get(() -> Secret.of(KeyFiles.secret(file).stripTrailing()));
     }
 
     private static Optional<Supplier<SSLContext>> tls(CassandraSettings settings) {

@@ -1,9 +1,9 @@
 package io.culver.storage.embedded;
 
 import io.culver.file.PrivateFiles;
+import io.culver.model.UncheckedIo;
 import io.culver.storage.FileScrub;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -83,10 +83,6 @@ final class ScrubSchedule implements FileScrub {
     }
 
     private void note(Instant time) {
-        try {
-            PrivateFiles.write(mark, time + "\n");
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        UncheckedIo.run(() -> PrivateFiles.write(mark, time + "\n"));
     }
 }

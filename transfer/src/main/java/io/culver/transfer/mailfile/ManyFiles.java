@@ -1,5 +1,6 @@
 package io.culver.transfer.mailfile;
 
+import io.culver.model.UncheckedIo;
 import io.culver.runtime.Parallel;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -28,10 +29,6 @@ final class ManyFiles {
     }
 
     private static void runUnchecked(Action action, Path file) {
-        try {
-            action.accept(file);
-        } catch (IOException failure) {
-            throw new UncheckedIOException(failure);
-        }
+        UncheckedIo.run(() -> action.accept(file));
     }
 }

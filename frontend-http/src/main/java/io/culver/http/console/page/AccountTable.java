@@ -6,14 +6,13 @@ import io.culver.http.console.frame.Visit;
 import io.culver.http.web.Response;
 import io.culver.model.DomainName;
 import io.culver.model.LoginName;
+import io.culver.model.UncheckedIo;
 import io.culver.node.admin.listing.CountAccounts;
 import io.culver.node.admin.listing.FindAccounts;
 import io.culver.node.admin.listing.ListAccounts;
 import io.culver.node.admin.listing.ListedAccount;
 import io.culver.node.frame.api.Paged;
-import java.io.IOException;
 import java.io.OutputStream;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -205,10 +204,6 @@ public record AccountTable(
     }
 
     private static void write(OutputStream out, String lines) {
-        try {
-            out.write(lines.getBytes(StandardCharsets.UTF_8));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        UncheckedIo.run(() -> out.write(lines.getBytes(StandardCharsets.UTF_8)));
     }
 }

@@ -12,6 +12,7 @@ import io.culver.model.MessageRow;
 import io.culver.model.MetaPart;
 import io.culver.model.Octets;
 import io.culver.model.Span;
+import io.culver.model.UncheckedIo;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -190,10 +191,6 @@ record BodySection(
 
     static void write(OutputStream out, byte[] piece) {
         Computing.giveWay();
-        try {
-            out.write(piece);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        UncheckedIo.run(() -> out.write(piece));
     }
 }

@@ -4,6 +4,7 @@ import io.culver.model.AccountId;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
+import io.culver.model.UncheckedIo;
 import io.culver.node.frame.api.Argument;
 import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Call;
@@ -11,8 +12,6 @@ import io.culver.node.frame.api.Description;
 import io.culver.node.frame.api.Operation;
 import io.culver.node.frame.api.Output;
 import io.culver.node.frame.api.Right;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.Optional;
 
 /** Fails with {@code NO_SUCH_ACCOUNT}; {@code INVALID} for an alias. */
@@ -74,11 +73,7 @@ public record DeleteAccount(
         if (now) {
             Audit.logErasure(on.caller(), account, id);
         }
-        try {
-            on.topic().sources().delete(id);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        UncheckedIo.run(() -> on.topic().sources().delete(id));
         return new Deleted(namesakes(on));
     }
 

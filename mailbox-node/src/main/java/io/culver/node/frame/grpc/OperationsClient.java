@@ -6,6 +6,7 @@ import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Octets;
+import io.culver.model.UncheckedIo;
 import io.culver.node.frame.api.Description;
 import io.culver.node.frame.api.Field;
 import io.culver.node.frame.api.Operation;
@@ -28,7 +29,6 @@ import io.grpc.stub.MetadataUtils;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.time.Clock;
 import java.time.Duration;
@@ -221,11 +221,7 @@ public final class OperationsClient {
         /** Does not close the stream. */
         public void writeTo(OutputStream out) {
             pieces.forEach(piece -> {
-                try {
-                    out.write(piece.toArray());
-                } catch (IOException e) {
-                    throw new UncheckedIOException(e);
-                }
+                UncheckedIo.run(() -> out.write(piece.toArray()));
             });
         }
     }

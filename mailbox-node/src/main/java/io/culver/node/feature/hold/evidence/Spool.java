@@ -1,6 +1,7 @@
 package io.culver.node.feature.hold.evidence;
 
 import io.culver.file.TemporaryFile;
+import io.culver.model.UncheckedIo;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -22,11 +23,7 @@ final class Spool implements AutoCloseable {
     }
 
     void add(byte[] octets) {
-        try {
-            buffer.write(octets);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        UncheckedIo.run(() -> buffer.write(octets));
     }
 
     /** Passes on all that was added. */
