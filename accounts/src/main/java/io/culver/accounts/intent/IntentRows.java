@@ -10,7 +10,6 @@ import io.culver.model.AccountId;
 import io.culver.model.MailException;
 import io.culver.model.Octets;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -30,17 +29,7 @@ record IntentRows(Registry registry) {
 
     List<Stored> list(DirectorySlice slice) {
         String section = AccountSections.INTENTS.at(slice.index()).text();
-        List<Stored> all = new ArrayList<>();
-        List<Registry.Row> page;
-        do {
-            page =
-                    registry.list(
-                            section,
-                            all.isEmpty() ? "" : all.getLast().row.name(),
-                            IntentLimits.PAGE);
-            page.forEach(it -> all.add(read(it)));
-        } while (page.size() == IntentLimits.PAGE);
-        return all;
+        return Registry.scan(registry, section, IntentLimits.PAGE).map(IntentRows::read).toList();
     }
 
     List<Stored> listIfReadable(DirectorySlice slice) {

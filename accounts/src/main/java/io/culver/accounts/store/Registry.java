@@ -10,6 +10,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * Small records outside the logs of accounts, such as administrators, domains and tasks. Rows are
@@ -89,6 +91,17 @@ public interface Registry {
      * @param after the name before the first row; empty to begin with the first
      */
     List<Row> list(String section, String after, int limit);
+
+    /** All rows of a section, which are read page by page as they are needed. */
+    static Stream<Row> scan(Registry registry, String section, int pageSize) {
+        UnaryOperator<List<Row>> next =
+                page ->
+                        page.size() < pageSize
+                                ? List.of()
+                                : registry.list(section, page.getLast().name(), pageSize);
+        return Stream.iterate(registry.list(section, "", pageSize), page -> !page.isEmpty(), next)
+                .flatMap(List::stream);
+    }
 
     /** Adds a row. Returns false, and changes nothing, if one has this name. */
     @CanIgnoreReturnValue

@@ -146,15 +146,7 @@ public final class Table<T extends Record> {
 
     /** All rows, also those that cannot be read. Reads {@code page} rows at a time. */
     public Stream<Scanned<T>> scan(int page) {
-        return Stream.iterate(
-                        registry.list(section, "", page),
-                        rows -> !rows.isEmpty(),
-                        rows ->
-                                rows.size() < page
-                                        ? List.of()
-                                        : registry.list(section, rows.getLast().name(), page))
-                .flatMap(List::stream)
-                .map(this::scanned);
+        return Registry.scan(registry, section, page).map(this::scanned);
     }
 
     /** One row of {@link #scan}. */

@@ -42,16 +42,7 @@ public record DeclaredRows(Registry registry, Catalogue catalogue) {
     }
 
     private Stream<Registry.Row> all(SectionName section) {
-        return Stream.iterate(
-                        registry.list(section.text(), "", PAGE),
-                        page -> !page.isEmpty(),
-                        this::after)
-                .flatMap(List::stream);
-    }
-
-    private List<Registry.Row> after(List<Registry.Row> page) {
-        Registry.Row last = page.getLast();
-        return page.size() < PAGE ? List.of() : registry.list(last.section(), last.name(), PAGE);
+        return Registry.scan(registry, section.text(), PAGE);
     }
 
     /**

@@ -252,15 +252,7 @@ public record HoldStore(Registry registry, StoreMarks marks, Clock clock) {
     }
 
     private Stream<String> keys(Section kind, Matter matter) {
-        String section = kind.at(matter.id()).text();
-        UnaryOperator<List<Registry.Row>> next =
-                page ->
-                        page.size() < PAGE
-                                ? List.of()
-                                : registry.list(section, page.getLast().name(), PAGE);
-        return Stream.iterate(registry.list(section, "", PAGE), page -> !page.isEmpty(), next)
-                .flatMap(List::stream)
-                .map(Registry.Row::name);
+        return Registry.scan(registry, kind.at(matter.id()).text(), PAGE).map(Registry.Row::name);
     }
 
     /** By the ids of the accounts. */
