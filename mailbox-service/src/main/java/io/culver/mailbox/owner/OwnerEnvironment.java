@@ -81,58 +81,35 @@ public record OwnerEnvironment(
                 Gaps.NONE);
     }
 
-    /** The same for a node that serves accounts. */
-    public OwnerEnvironment serving(Function<AccountId, QuotaLimits> quotas, LogReceiver other) {
-        return serving(quotas, other, gaps);
-    }
-
-    /** The same, if accounts skip their numbers after gaps in the store's heartbeat. */
+    /**
+     * The same for a node that serves accounts.
+     *
+     * @param ofStore the gaps in the store's heartbeat, after which accounts skip their numbers
+     */
     public OwnerEnvironment serving(
             Function<AccountId, QuotaLimits> quotas, LogReceiver other, Gaps ofStore) {
 
-        return new OwnerEnvironment(
-                log,
-                snapshots,
-                retentions,
-                guard,
-                contents,
-                clock,
-                random,
-                pause,
-                executor,
-                metrics,
-                standardRetention,
-                bounds,
-                quotas,
-                largest,
-                other,
-                ofStore);
+        return copy(log, snapshots, quotas, other, ofStore);
     }
 
     OwnerEnvironment with(AccountLog other) {
-        return new OwnerEnvironment(
-                other,
-                snapshots,
-                retentions,
-                guard,
-                contents,
-                clock,
-                random,
-                pause,
-                executor,
-                metrics,
-                standardRetention,
-                bounds,
-                standardQuotas,
-                largest,
-                receiver,
-                gaps);
+        return copy(other, snapshots, standardQuotas, receiver, gaps);
     }
 
     OwnerEnvironment with(SnapshotStore other) {
+        return copy(log, other, standardQuotas, receiver, gaps);
+    }
+
+    /** A copy with these values; the others stay. */
+    private OwnerEnvironment copy(
+            AccountLog log,
+            SnapshotStore snapshots,
+            Function<AccountId, QuotaLimits> standardQuotas,
+            LogReceiver receiver,
+            Gaps gaps) {
         return new OwnerEnvironment(
                 log,
-                other,
+                snapshots,
                 retentions,
                 guard,
                 contents,

@@ -44,31 +44,18 @@ public record Store(
 
     /** The same store, with messages read through other ports. */
     public Store withContents(MessageStore metas, BlobStore octets) {
-        return new Store(
-                accountLog,
-                snapshots,
-                metas,
-                octets,
-                indexManifests,
-                parcels,
-                retentions,
-                uidls,
-                expiries,
-                positions,
-                marks,
-                accounts,
-                disk,
-                backup,
-                lostChanges,
-                encryption,
-                layout,
-                onClose);
+        return copy(accountLog, metas, octets);
     }
 
     /** The same store, with the logs read through another port. */
     public Store withLog(AccountLog other) {
+        return copy(other, messages, blobs);
+    }
+
+    /** A copy with these values; the others stay. */
+    private Store copy(AccountLog accountLog, MessageStore messages, BlobStore blobs) {
         return new Store(
-                other,
+                accountLog,
                 snapshots,
                 messages,
                 blobs,

@@ -72,35 +72,11 @@ public record Administrator(
     }
 
     Administrator with(String otherHash, Optional<Instant> otherEnd) {
-        return new Administrator(
-                name,
-                id,
-                domains,
-                support,
-                readOnly,
-                otherEnd,
-                account,
-                otherHash,
-                withoutContent,
-                chosenRights,
-                networks,
-                maker);
+        return copy(domains, otherEnd, account, otherHash, maker);
     }
 
     Administrator madeBy(Optional<Maker> other) {
-        return new Administrator(
-                name,
-                id,
-                domains,
-                support,
-                readOnly,
-                expires,
-                account,
-                tokenHash,
-                withoutContent,
-                chosenRights,
-                networks,
-                other);
+        return copy(domains, expires, account, tokenHash, other);
     }
 
     Optional<AccountId> accountId() {
@@ -108,19 +84,7 @@ public record Administrator(
     }
 
     Administrator withoutAccount() {
-        return new Administrator(
-                name,
-                id,
-                domains,
-                support,
-                readOnly,
-                expires,
-                Optional.empty(),
-                tokenHash,
-                withoutContent,
-                chosenRights,
-                networks,
-                maker);
+        return copy(domains, expires, Optional.empty(), tokenHash, maker);
     }
 
     /** Empty if it was their only domain, as an empty list would stand for all. */
@@ -130,10 +94,20 @@ public record Administrator(
     }
 
     private Administrator in(List<DomainName> others) {
+        return copy(others, expires, account, tokenHash, maker);
+    }
+
+    /** A copy with these values; the others stay. */
+    private Administrator copy(
+            List<DomainName> domains,
+            Optional<Instant> expires,
+            Optional<String> account,
+            String tokenHash,
+            Optional<Maker> maker) {
         return new Administrator(
                 name,
                 id,
-                others,
+                domains,
                 support,
                 readOnly,
                 expires,

@@ -110,34 +110,19 @@ public record Caller(
     }
 
     public Caller at(Optional<InetSocketAddress> client) {
-        return new Caller(
-                key,
-                name,
-                account,
-                rights,
-                domains,
-                isReadOnly,
-                client,
-                proof,
-                isByLink,
-                owesPassword);
+        return copy(client, proof, isByLink);
     }
 
     public Caller with(Proof needed) {
-        return new Caller(
-                key,
-                name,
-                account,
-                rights,
-                domains,
-                isReadOnly,
-                address,
-                needed,
-                isByLink,
-                owesPassword);
+        return copy(address, needed, isByLink);
     }
 
     public Caller byLink() {
+        return copy(address, proof, true);
+    }
+
+    /** A copy with these values; the others stay. */
+    private Caller copy(Optional<InetSocketAddress> address, Proof proof, boolean isByLink) {
         return new Caller(
                 key,
                 name,
@@ -147,7 +132,7 @@ public record Caller(
                 isReadOnly,
                 address,
                 proof,
-                true,
+                isByLink,
                 owesPassword);
     }
 

@@ -127,7 +127,8 @@ public final class JunkRig implements AutoCloseable {
                             QuotaLimits.NONE);
             owners =
                     new AccountOwners(
-                            environment.serving(_ -> QuotaLimits.NONE, learning),
+                            environment.serving(
+                                    _ -> QuotaLimits.NONE, learning, environment.gaps()),
                             DataSize.ofMebibytes(16));
             nodes.add(this);
         }

@@ -44,51 +44,15 @@ public record HoldRequest(
     }
 
     public HoldRequest approvedBy(String officer, String officerId, Instant now) {
-        return new HoldRequest(
-                number,
-                purpose,
-                arguments,
-                accounts,
-                asker,
-                askerId,
-                askerMarks,
-                era,
-                Optional.of(officer),
-                Optional.of(officerId),
-                State.APPROVED,
-                now);
+        return copy(number, era, Optional.of(officer), Optional.of(officerId), State.APPROVED, now);
     }
 
     public HoldRequest in(State next, Instant now) {
-        return new HoldRequest(
-                number,
-                purpose,
-                arguments,
-                accounts,
-                asker,
-                askerId,
-                askerMarks,
-                era,
-                approver,
-                approverId,
-                next,
-                now);
+        return copy(number, era, approver, approverId, next, now);
     }
 
     public HoldRequest numbered(long other) {
-        return new HoldRequest(
-                other,
-                purpose,
-                arguments,
-                accounts,
-                asker,
-                askerId,
-                askerMarks,
-                era,
-                approver,
-                approverId,
-                state,
-                changed);
+        return copy(other, era, approver, approverId, state, changed);
     }
 
     /** Whether the same officer asks for the same. */
@@ -105,6 +69,17 @@ public record HoldRequest(
 
     /** No era is like that of a withdrawn request, so also earlier versions take it for invalid. */
     public HoldRequest withdrawnBy(String officer) {
+        return copy(number, WITHDRAWN + officer, approver, approverId, state, changed);
+    }
+
+    /** A copy with these values; the others stay. */
+    private HoldRequest copy(
+            long number,
+            String era,
+            Optional<String> approver,
+            Optional<String> approverId,
+            State state,
+            Instant changed) {
         return new HoldRequest(
                 number,
                 purpose,
@@ -113,7 +88,7 @@ public record HoldRequest(
                 asker,
                 askerId,
                 askerMarks,
-                WITHDRAWN + officer,
+                era,
                 approver,
                 approverId,
                 state,
