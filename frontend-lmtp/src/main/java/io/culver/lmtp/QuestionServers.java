@@ -14,7 +14,6 @@ import io.culver.proto.routing.Nodes;
 import io.culver.runtime.Waits;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
-import java.util.UUID;
 import java.util.random.RandomGenerator;
 
 /**
@@ -38,7 +37,7 @@ public final class QuestionServers {
         var backoff =
                 new Backoff(
                         Waits::pause, random, meters.counter("lmtp_call_retries_total")::increment);
-        calls = new Calls(() -> new OpId(new UUID(random.nextLong(), random.nextLong())), backoff);
+        calls = new Calls(() -> OpId.random(random), backoff);
     }
 
     /** The server for logins. */

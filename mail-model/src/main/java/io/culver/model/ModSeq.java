@@ -18,6 +18,10 @@ public record ModSeq(long value) implements Comparable<ModSeq> {
         return new ModSeq(value + 1);
     }
 
+    public ModSeq max(ModSeq other) {
+        return isAfter(other) ? this : other;
+    }
+
     public boolean isAfter(ModSeq other) {
         return value > other.value;
     }

@@ -112,7 +112,7 @@ final class PastReader {
     AccountState replayAfter(Instant begin, Optional<Instant> since, PastVisitor visitor) {
         InstalledCheckpoint now = installed();
         ModSeq hidden = now.retained().hidden();
-        ModSeq skipped = later(hidden, newest(now, begin).map(Checkpoint::seq).orElse(hidden));
+        ModSeq skipped = hidden.max(newest(now, begin).map(Checkpoint::seq).orElse(hidden));
         Optional<Checkpoint> base = since.isPresent() ? base(now, since.get()) : base(now, skipped);
         return finish(now, new Replay(read(base), hidden, since, new ShownEntries(begin, visitor)));
     }
@@ -143,7 +143,7 @@ final class PastReader {
                 kept.filter(it -> !first(now).isAfter(it.state().seq().next()))
                         .filter(it -> !hidden.isAfter(it.state().seq()));
         boolean isOutline = start.isPresent() && usable.orElseThrow().isOutline();
-        CheckpointReader.Read from = start.orElseGet(() -> read(base(now, later(known, hidden))));
+        CheckpointReader.Read from = start.orElseGet(() -> read(base(now, known.max(hidden))));
         PastVisitor unknown =
                 (before, seq, entry) -> !seq.isAfter(known) || visitor.visit(before, seq, entry);
         var replay = new Replay(from, hidden, Optional.empty(), unknown);
@@ -208,7 +208,7 @@ final class PastReader {
                             .log()
                             .entries(
                                     account,
-                                    later(reached, head.floor()),
+                                    reached.max(head.floor()),
                                     CheckpointLimits.LOG_PAGE_ENTRIES);
         } catch (MailException failure) {
             if (failure.error() == MailError.CORRUPTION) {
@@ -269,10 +269,6 @@ final class PastReader {
         return now.retained().archives().isEmpty()
                 ? head.floor().next()
                 : now.retained().archives().getFirst().first();
-    }
-
-    private static ModSeq later(ModSeq one, ModSeq other) {
-        return one.isAfter(other) ? one : other;
     }
 
     static MailException tooLongAgo() {

@@ -205,7 +205,7 @@ final class Sweeper {
         Instant oldest = retention.oldestKept();
         ModSeq end = overdue(stored);
         for (RetainedPast.BaseCheckpoint it : stored.retained().bases()) {
-            end = it.time().isAfter(oldest) ? end : later(end, it.seq());
+            end = it.time().isAfter(oldest) ? end : end.max(it.seq());
         }
         ModSeq checkpoint = stored.checkpoint().map(Checkpoint::seq).orElse(ModSeq.ZERO);
         boolean isCheckpointOld =
@@ -215,7 +215,7 @@ final class Sweeper {
             return end;
         }
         boolean hasYoungTail = head.seq().isAfter(checkpoint) && lastChange(head).isAfter(oldest);
-        return later(end, hasYoungTail ? checkpoint : head.seq());
+        return end.max(hasYoungTail ? checkpoint : head.seq());
     }
 
     /** What a legal hold has hidden is due, also if the retention has grown since. */
@@ -232,10 +232,6 @@ final class Sweeper {
                         .findFirst()
                         .or(stored::time);
         return time.filter(oldest::isAfter).isPresent() ? past.hidden() : past.swept();
-    }
-
-    private static ModSeq later(ModSeq one, ModSeq other) {
-        return one.isAfter(other) ? one : other;
     }
 
     private Instant lastChange(Head head) {

@@ -13,7 +13,6 @@ import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.OpId;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -96,10 +95,7 @@ public final class AccountLives {
 
     private void renewOnly(AccountId account) {
         uidls.keepAcrossRenewal(account, owners.owner(account).current());
-        owners.owner(account)
-                .execute(
-                        new OpId(new UUID(random.nextLong(), random.nextLong())),
-                        new Request.RenewUidValidity());
+        owners.owner(account).execute(OpId.random(random), new Request.RenewUidValidity());
         log.atWarn()
                 .addKeyValue("account", account)
                 .log(

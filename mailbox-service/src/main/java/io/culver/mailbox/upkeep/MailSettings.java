@@ -20,7 +20,6 @@ import io.culver.model.QuotaSetting;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.random.RandomGenerator;
 
 /** The settings that operators make for the mail of an account. */
@@ -62,7 +61,7 @@ public final class MailSettings {
                 settings,
                 () ->
                         owners.owner(entry.account())
-                                .execute(newOp(), new Request.SetQuota(settings)));
+                                .execute(OpId.random(random), new Request.SetQuota(settings)));
     }
 
     /**
@@ -110,7 +109,7 @@ public final class MailSettings {
                 form.map(NameForm::annotations)
                         .orElse(Map.of(NameForm.ANNOTATION, Optional.empty()));
         owners.owner(accounts.find(login))
-                .execute(newOp(), new Request.SetMetadata(Optional.empty(), changes));
+                .execute(OpId.random(random), new Request.SetMetadata(Optional.empty(), changes));
     }
 
     /** Sets whether an account is told of large losses. Fails with {@code NO_SUCH_ACCOUNT}. */
@@ -118,7 +117,7 @@ public final class MailSettings {
         Optional<Octets> value = isOn ? Optional.empty() : Optional.of(YES);
         owners.owner(accounts.find(login))
                 .execute(
-                        newOp(),
+                        OpId.random(random),
                         new Request.SetMetadata(
                                 Optional.empty(), Map.of(AnnotationName.NO_LOSS_NOTICES, value)));
     }
@@ -129,7 +128,7 @@ public final class MailSettings {
         var change =
                 new Request.SetMetadata(
                         Optional.empty(), Map.of(AnnotationName.SHARED_ACCOUNT, value));
-        accounts.changeSharing(login, it -> owners.owner(it).execute(newOp(), change));
+        accounts.changeSharing(login, it -> owners.owner(it).execute(OpId.random(random), change));
     }
 
     /**
@@ -138,10 +137,6 @@ public final class MailSettings {
      */
     public void renewUidValidity(LoginName login) {
         lives.resync(accounts.find(login));
-    }
-
-    private OpId newOp() {
-        return new OpId(new UUID(random.nextLong(), random.nextLong()));
     }
 
     /** Whether a move has held the account. */

@@ -10,6 +10,7 @@ import io.culver.model.AccountId;
 import io.culver.model.MailboxId;
 import io.culver.model.ModSeq;
 import io.culver.runtime.Locks;
+import io.culver.runtime.Waits;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
@@ -218,15 +219,14 @@ public final class Watch implements AutoCloseable {
         lock.lock();
         try {
             while (waiting.isEmpty() && urgent.isEmpty() && !isClosed && !isLeaving) {
-                changed.await();
+                if (!Waits.until(changed::await)) {
+                    return Optional.empty();
+                }
             }
             if (isClosed) {
                 return Optional.empty();
             }
             return urgent.isEmpty() ? nextChange() : Optional.of(urgent.removeFirst());
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return Optional.empty();
         } finally {
             lock.unlock();
         }

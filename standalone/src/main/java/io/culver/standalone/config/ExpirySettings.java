@@ -21,10 +21,6 @@ public record ExpirySettings(
     }
 
     private static ExpiryPeriod period(String key, String text) {
-        try {
-            return ExpiryPeriod.parse(text);
-        } catch (IllegalArgumentException wrong) {
-            throw new ConfigurationException(key + ": " + wrong.getMessage(), wrong);
-        }
+        return ConfigurationException.check(key, () -> ExpiryPeriod.parse(text));
     }
 }

@@ -39,13 +39,9 @@ public record HttpSettings(
     }
 
     static List<Network> networks(String key, String text) {
-        try {
-            return Stream.of(text.split("[,\\s]+", -1))
-                    .filter(it -> !it.isEmpty())
-                    .map(Network::parse)
-                    .toList();
-        } catch (IllegalArgumentException wrong) {
-            throw new ConfigurationException(key + ": " + wrong.getMessage(), wrong);
-        }
+        return Stream.of(text.split("[,\\s]+", -1))
+                .filter(it -> !it.isEmpty())
+                .map(it -> ConfigurationException.check(key, () -> Network.parse(it)))
+                .toList();
     }
 }

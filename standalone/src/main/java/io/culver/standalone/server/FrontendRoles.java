@@ -15,7 +15,6 @@ import io.culver.standalone.server.netty.SharedTransport;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.Optional;
-import java.util.UUID;
 
 /**
  * Starts the servers that clients and MTAs connect to: IMAP with POP3, JMAP and ManageSieve, and
@@ -124,7 +123,7 @@ final class FrontendRoles {
     }
 
     private OpId opId() {
-        return new OpId(new UUID(process.random().nextLong(), process.random().nextLong()));
+        return OpId.random(process.random());
     }
 
     Optional<ImapFrontend> imap() {

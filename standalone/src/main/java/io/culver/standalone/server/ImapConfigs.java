@@ -106,13 +106,9 @@ final class ImapConfigs {
     }
 
     private static UploadConfig uploads(int mebibytes, boolean isLiteralPlus) {
-        try {
-            return new UploadConfig(DataSize.ofMebibytes(mebibytes), isLiteralPlus);
-        } catch (IllegalArgumentException wrong) {
-            throw new ConfigurationException(
-                    "culver.limits.message-mebibytes is " + mebibytes + ": " + wrong.getMessage(),
-                    wrong);
-        }
+        return ConfigurationException.check(
+                "culver.limits.message-mebibytes is " + mebibytes,
+                () -> new UploadConfig(DataSize.ofMebibytes(mebibytes), isLiteralPlus));
     }
 
     private static MessageLimitConfig messageLimits(LimitSettings limits) {
@@ -148,15 +144,11 @@ final class ImapConfigs {
     }
 
     static List<Network> networks(String key, String text) {
-        try {
-            return Arrays.stream(text.split(","))
-                    .map(String::strip)
-                    .filter(network -> !network.isEmpty())
-                    .map(Network::parse)
-                    .toList();
-        } catch (IllegalArgumentException wrong) {
-            throw new ConfigurationException(key + ": " + wrong.getMessage(), wrong);
-        }
+        return Arrays.stream(text.split(","))
+                .map(String::strip)
+                .filter(network -> !network.isEmpty())
+                .map(it -> ConfigurationException.check(key, () -> Network.parse(it)))
+                .toList();
     }
 
     private static InetAddress address(String text) {

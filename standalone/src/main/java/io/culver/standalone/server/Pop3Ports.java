@@ -30,12 +30,8 @@ public record Pop3Ports(InetSocketAddress address, Optional<InetSocketAddress> t
     }
 
     private static UidlFormat format(String text) {
-        try {
-            return UidlFormat.parse(text);
-        } catch (IllegalArgumentException wrong) {
-            throw new ConfigurationException(
-                    "culver.pop3.uidl-format is " + text + ": " + wrong.getMessage(), wrong);
-        }
+        return ConfigurationException.check(
+                "culver.pop3.uidl-format is " + text, () -> UidlFormat.parse(text));
     }
 
     private static Optional<Flag> keyword(String text) {

@@ -66,11 +66,6 @@ final class ServiceNodes {
     }
 
     private static ManagedChannel build(NettyChannelBuilder builder, String key, String target) {
-        try {
-            return builder.build();
-        } catch (IllegalArgumentException wrong) {
-            throw new ConfigurationException(
-                    key + " is " + target + ": " + wrong.getMessage(), wrong);
-        }
+        return ConfigurationException.check(key + " is " + target, builder::build);
     }
 }

@@ -50,7 +50,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
@@ -321,6 +320,6 @@ public final class AccountMail {
     }
 
     private ByteString newOpId() {
-        return IdCodec.encode(new OpId(new UUID(random.nextLong(), random.nextLong())));
+        return IdCodec.encode(OpId.random(random));
     }
 }

@@ -21,7 +21,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.random.RandomGenerator;
 
 /** Expunges mail that has been in Trash or Junk for too long. Thread-safe. */
@@ -132,7 +131,7 @@ public final class MailExpiry {
     private long expunge(AccountId account, Request.ExpireMessages request) {
         long all = 0;
         while (true) {
-            var op = new OpId(new UUID(random.nextLong(), random.nextLong()));
+            var op = OpId.random(random);
             long some =
                     owners.owner(account)
                             .execute(Attempt.first(op), request, Answer.Expunged.class)

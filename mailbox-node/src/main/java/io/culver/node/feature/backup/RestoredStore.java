@@ -36,7 +36,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.UUID;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
@@ -210,7 +209,7 @@ public final class RestoredStore {
         try (AccountOwners owners = Renewals.owners(store, threads, clock, random)) {
             new VerifyAccount(owners, store, new DamagedContents(meters))
                     .verify(account, true, new Differences(damage));
-            var op = new OpId(new UUID(random.nextLong(), random.nextLong()));
+            var op = OpId.random(random);
             AccountOwner owner = owners.owner(account);
             new AccountUidls(store.uidls(), owners).keepAcrossRenewal(account, owner.current());
             owner.execute(op, new Request.RenewUidValidity());

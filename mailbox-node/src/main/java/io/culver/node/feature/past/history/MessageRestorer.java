@@ -27,7 +27,6 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
@@ -149,7 +148,8 @@ final class MessageRestorer {
         owner.kept().requireContents(since);
         List<NewMessage> messages = request.messages();
         try {
-            return owner.execute(newOp(), request) instanceof Answer.Appended(var result)
+            return owner.execute(OpId.random(random), request)
+                            instanceof Answer.Appended(var result)
                     ? List.of(result)
                     : List.of();
         } catch (MailException refusal) {
@@ -176,7 +176,7 @@ final class MessageRestorer {
     /** Halves the request if it is too large for one entry. */
     private void setSeen(Actor user, Request.RestoreSeen request) {
         try {
-            owner.execute(Attempt.first(newOp()), user, request);
+            owner.execute(Attempt.first(OpId.random(random)), user, request);
         } catch (MailException refusal) {
             if (refusal.error() != MailError.LIMIT || request.uids().size() == 1) {
                 throw refusal;
@@ -244,14 +244,10 @@ final class MessageRestorer {
     }
 
     void execute(Request request) {
-        owner.execute(newOp(), request);
+        owner.execute(OpId.random(random), request);
     }
 
     private <A extends Answer> A execute(Request request, Class<A> answer) {
-        return owner.execute(Attempt.first(newOp()), request, answer);
-    }
-
-    private OpId newOp() {
-        return new OpId(new UUID(random.nextLong(), random.nextLong()));
+        return owner.execute(Attempt.first(OpId.random(random)), request, answer);
     }
 }
