@@ -170,10 +170,9 @@ public record DomainAudit(Registry registry, HostedDomains domains, Clock clock)
                 .append(new RawJson(RecordJson.write(isForeign ? line.withoutValues() : line)));
     }
 
+    /** Absent for a text that is no login name, such as that of a receiver. */
     private static Optional<LoginName> name(String text) {
-        return Optionals.ifValid(() -> text)
-                .filter(it -> !it.isEmpty())
-                .map(LoginName::new); // such as a receiver
+        return text.isEmpty() ? Optional.empty() : Optionals.ifValid(() -> new LoginName(text));
     }
 
     /** Deletes the old lines of all domains, and calls {@code between} before each domain. */
