@@ -28,11 +28,9 @@ public final class FlagWords {
     /** The flags of one string. */
     public static Flags flags(Run run, String text) {
         run.spend(text.length());
-        Flags flags =
-                Flags.copyOf(
-                        words(text)
-                                .flatMap(word -> Optionals.ifValid(() -> Flag.of(word)).stream())
-                                .toList());
+        Stream<Flag> valid =
+                words(text).flatMap(it -> Optionals.ifValid(() -> Flag.of(it)).stream());
+        Flags flags = Flags.copyOf(valid.toList());
         check(run, flags.size());
         return flags;
     }

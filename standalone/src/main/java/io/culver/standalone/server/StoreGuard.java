@@ -26,10 +26,12 @@ final class StoreGuard {
      * @throws ConfigurationException if this node must not start
      */
     static AutoCloseable start(SameStore store) throws InterruptedIOException {
-        Optional<String> conflict =
-                Waits.take(
-                        store::conflictAtStart,
-                        () -> new InterruptedIOException("the start was interrupted"));
+        Optional<String> conflict;
+        try {
+            conflict = store.conflictAtStart();
+        } catch (InterruptedException _) {
+            throw new InterruptedIOException("the start was interrupted");
+        }
         if (conflict.isPresent()) {
             throw new ConfigurationException(conflict.get());
         }

@@ -319,6 +319,7 @@ public final class AccountReader {
     private void readObjects(AccountId account, Set<ObjectId> known, Consumer<AccountPart> out) {
         for (ObjectId id : store.snapshots().list(account)) {
             if (!known.contains(id)) {
+                // An object is deleted once no checkpoint needs it any more.
                 Optionals.unless(MailError.CORRUPTION, () -> store.snapshots().get(account, id))
                         .ifPresent(it -> out.accept(new AccountPart.CheckpointObject(id, it)));
             }
