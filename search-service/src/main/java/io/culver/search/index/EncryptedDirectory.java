@@ -1,14 +1,12 @@
 package io.culver.search.index;
 
-import java.io.EOFException;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
-import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.random.RandomGenerator;
 import org.apache.lucene.index.CorruptIndexException;
 import org.apache.lucene.store.BufferedIndexInput;
@@ -40,9 +38,10 @@ final class EncryptedDirectory extends FilterDirectory {
 
     /**
      * Making a cipher takes longer than decrypting ten buffers. There are at most as many as
-     * threads have ever used this index at the same time.
+     * threads have ever used this index at the same time. The last one that was used is taken
+     * first, as it can probably continue without a new counter.
      */
-    private final Queue<CounterCipher> idle = new ConcurrentLinkedQueue<>();
+    private final Deque<CounterCipher> idle = new ConcurrentLinkedDeque<>();
 
     EncryptedDirectory(FSDirectory disk, IndexKey key, RandomGenerator random) {
         super(disk);
@@ -101,11 +100,20 @@ final class EncryptedDirectory extends FilterDirectory {
                 throw new CorruptIndexException("the file has another key than its index", file);
             }
             int buffer = BufferedIndexInput.bufferSize(context);
-            return new Input(file, FileHeader.OCTETS, header.get(), 0, buffer);
+            return new DecryptingInput(
+                    file, FileHeader.OCTETS, 0, buffer, decrypting(header.get()));
         } catch (IOException | RuntimeException | Error e) {
             IOUtils.closeWhileHandlingException(file);
             throw e;
         }
+    }
+
+    private DecryptingInput.Decryption decrypting(FileHeader header) {
+        return (position, from, into, offset, count) -> {
+            CounterCipher cipher = cipherAt(header, position);
+            cipher.decrypt(from, into, offset, count);
+            idle.push(cipher);
+        };
     }
 
     /**
@@ -156,87 +164,12 @@ final class EncryptedDirectory extends FilterDirectory {
         public void write(byte[] octets, int offset, int length) throws IOException {
             CounterCipher cipher = cipherAt(header, file.getFilePointer() - FileHeader.OCTETS);
             cipher.encrypt(octets, offset, length, file);
-            idle.add(cipher);
+            idle.push(cipher);
         }
 
         @Override
         public void close() throws IOException {
             file.close();
-        }
-    }
-
-    /** A file or a slice of it. Only its buffer has plain octets. */
-    private final class Input extends BufferedIndexInput {
-        private IndexInput stored;
-        private final int skipped;
-        private final FileHeader header;
-        private final long start;
-        private final long length;
-
-        /**
-         * @param skipped the octets of {@code stored} before the content
-         * @param start the position of the content in the plain file
-         */
-        Input(IndexInput stored, int skipped, FileHeader header, long start, int buffer) {
-            super(stored.toString(), buffer);
-            this.stored = stored;
-            this.skipped = skipped;
-            this.header = header;
-            this.start = start;
-            this.length = stored.length() - skipped;
-        }
-
-        @Override
-        protected void readInternal(ByteBuffer into) throws IOException {
-            long at = getFilePointer();
-            int count = into.remaining();
-            if (at + count > length) {
-                throw new EOFException("read past the end of " + this);
-            }
-            stored.seek(skipped + at);
-            CounterCipher cipher = cipherAt(header, start + at);
-            cipher.decrypt(stored, into.array(), into.arrayOffset() + into.position(), count);
-            idle.add(cipher);
-            into.position(into.limit());
-        }
-
-        @Override
-        protected void seekInternal(long position) throws IOException {
-            if (position < 0 || position > length) {
-                throw new EOFException("seek past the end of " + this);
-            }
-        }
-
-        @Override
-        public long length() {
-            return length;
-        }
-
-        @Override
-        public void prefetch(long offset, long count) throws IOException {
-            stored.prefetch(skipped + offset, count);
-        }
-
-        @Override
-        public IndexInput slice(String description, long offset, long count) throws IOException {
-            if (offset < 0) {
-                throw new IllegalArgumentException("slice before the beginning of " + this);
-            }
-            IndexInput part = stored.slice(description, skipped + offset, count);
-            int buffer = Math.clamp(count, MIN_BUFFER_SIZE, getBufferSize());
-            return new Input(part, 0, header, start + offset, buffer);
-        }
-
-        @Override
-        public Input clone() {
-            var clone = (Input) super.clone();
-            clone.stored = stored.clone();
-            return clone;
-        }
-
-        @Override
-        public void close() throws IOException {
-            stored.close();
         }
     }
 }

@@ -138,6 +138,20 @@ class EncryptedDirectoryTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {1, 7, 63, 64, 600})
+    void aFileIsReadBackwards(int step) throws IOException {
+        byte[] content = write(files, "a", 5_000);
+        ByteBuffer expected = ByteBuffer.wrap(content).order(ByteOrder.LITTLE_ENDIAN);
+        try (IndexInput in = files.openInput("a", IOContext.DEFAULT)) {
+            for (int at = content.length - Long.BYTES; at >= 0; at -= step) {
+                in.seek(at);
+                assertEquals(expected.getLong(at), in.readLong());
+                assertEquals(at + Long.BYTES, in.getFilePointer());
+            }
+        }
+    }
+
     private static void wander(IndexInput in, byte[] content, Random dice, int depth)
             throws IOException {
         assertEquals(content.length, in.length());
