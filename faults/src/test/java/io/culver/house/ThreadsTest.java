@@ -85,7 +85,6 @@ class ThreadsTest {
                             "IndexRenewal",
                             "LogFollower",
                             "LuceneThreads",
-                            "RebuildIndex",
                             "RecentReader",
                             "RenewalPass",
                             "VerifyIndex"));

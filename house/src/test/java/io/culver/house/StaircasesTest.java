@@ -20,7 +20,7 @@ class StaircasesTest {
             Pattern.compile("(?!(perf|faults|testkit|house)/).*/src/main/java/.*");
 
     /** The sum of the list's numbers. Lower it with the list; never raise it. */
-    private static final long LISTED_LINES = 288;
+    private static final long LISTED_LINES = 285;
 
     private final SourceTree tree = SourceTree.here();
 
