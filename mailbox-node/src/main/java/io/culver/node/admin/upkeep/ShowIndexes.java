@@ -74,8 +74,10 @@ public record ShowIndexes(
         List<Status> found = new ArrayList<>();
         List<LoginName> withoutKey = new ArrayList<>();
         for (LoginName name : names) {
-            if (!Cause.MISSING_KEY.passes(
-                    () -> chosen.visit(name, _ -> found.add(statusOf(name, on))))) {
+            Runnable look = () -> chosen.visit(name, _ -> found.add(statusOf(name, on)));
+            if (!all) {
+                look.run();
+            } else if (!Cause.MISSING_KEY.passes(look)) {
                 withoutKey.add(name);
             }
         }
