@@ -74,7 +74,7 @@ final class Work implements AutoCloseable {
 
     /**
      * For a supply that is too small for a warm-up. That repeats the first units, so that the later
-     * ones are unused when it ends. Its rounds use nothing up, so they take their whole time.
+     * ones are unused when it ends.
      */
     Work warmingUpWithFirst(int units) {
         cycle = units;
@@ -116,7 +116,7 @@ final class Work implements AutoCloseable {
     @CanIgnoreReturnValue
     int round(Duration time) throws IOException, InterruptedException {
         int first = next.get();
-        var left = new AtomicInteger(cycle == Integer.MAX_VALUE ? inRound : Integer.MAX_VALUE);
+        var left = new AtomicInteger(inRound);
         long end = System.nanoTime() + time.toNanos();
         try (var threads = Executors.newFixedThreadPool(clients)) {
             var running =
