@@ -74,7 +74,7 @@ final class Work implements AutoCloseable {
 
     /**
      * For a supply that is too small for a warm-up. That repeats the first units, so that the later
-     * ones are unused when it ends.
+     * ones are unused when it ends. Each of its rounds may use all of the first units.
      */
     Work warmingUpWithFirst(int units) {
         cycle = units;
@@ -116,7 +116,7 @@ final class Work implements AutoCloseable {
     @CanIgnoreReturnValue
     int round(Duration time) throws IOException, InterruptedException {
         int first = next.get();
-        var left = new AtomicInteger(inRound);
+        var left = new AtomicInteger(cycle == Integer.MAX_VALUE ? inRound : cycle);
         long end = System.nanoTime() + time.toNanos();
         try (var threads = Executors.newFixedThreadPool(clients)) {
             var running =

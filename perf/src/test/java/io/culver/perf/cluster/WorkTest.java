@@ -17,12 +17,12 @@ class WorkTest {
 
     @Test
     void aLongWarmUpLeavesTheLaterUnitsUnused() throws Exception {
-        work.warmingUpWithFirst(3).round(UNTIL_FULL);
+        work.warmingUpWithFirst(5).round(UNTIL_FULL);
         work.round(UNTIL_FULL);
         work.endWarmUp();
         work.round(UNTIL_FULL);
 
-        assertEquals(List.of(0, 1, 2, 0, 1, 2, 0, 1, 3, 4, 5, 6), numbers);
+        assertEquals(List.of(0, 1, 2, 3, 4, 0, 1, 2, 3, 4, 5, 6, 7, 8), numbers);
     }
 
     @Test
