@@ -117,6 +117,7 @@ final class OverloadCases {
         users.forEach(CostlyUser::close);
         others.judgeFailures("the others: refused or unanswered", during);
         findings.note("the others' usual p99, ms", usual.all().percentile(99));
+        findings.note("the others' NOOP: usual p99, ms", usual.of(Command.NOOP).percentile(99));
         findings.note("the others' p99, ms", during.all().percentile(99));
         findings.timeAtMost(
                 "the others' NOOP: p99, ms", during.of(Command.NOOP).percentile(99), NOOP_MILLIS);
