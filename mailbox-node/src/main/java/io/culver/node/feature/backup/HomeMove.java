@@ -5,11 +5,12 @@ import io.culver.mailbox.peer.StoreCopy;
 import io.culver.mailbox.store.LoadedRows;
 import io.culver.mailbox.store.Store;
 import io.culver.model.AccountId;
+import io.culver.model.MailException;
 import io.culver.node.feature.webhook.feed.LostEvents;
+import io.culver.runtime.Waits;
 import io.culver.storage.Succession;
 import java.time.Clock;
 import java.util.UUID;
-import java.util.concurrent.locks.LockSupport;
 import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,10 +30,7 @@ record HomeMove(Store store, Registry registry, Clock clock, RandomGenerator ran
             return;
         }
         log.atInfo().log("Store has moved here; waiting for the former datacenter's nodes to stop");
-        long end = System.nanoTime() + Succession.NOTICE.toNanos();
-        while (end - System.nanoTime() > 0) {
-            LockSupport.parkNanos(end - System.nanoTime());
-        }
+        Waits.until(() -> Thread.sleep(Succession.NOTICE), MailException::interrupted);
         succession.formerHome().ifPresent(this::begin); // unless another node was first
     }
 
