@@ -1,5 +1,7 @@
 package io.culver.mailbox.grpc;
 
+import io.culver.model.Cause;
+import io.culver.model.MailException;
 import io.culver.proto.GrpcErrors;
 import io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
 import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
@@ -59,16 +61,21 @@ public final class MetricsInterceptor implements ServerInterceptor {
         }
     }
 
-    /**
-     * BUSY for shed load, the {@link io.culver.model.MailError} of another refusal, otherwise the
-     * gRPC status.
-     */
+    /** The kind of a refusal, otherwise the gRPC status. */
     static String result(Status status, Metadata trailers) {
         if (status.isOk()) {
             return status.getCode().name();
         }
         return GrpcErrors.refusal(status.asRuntimeException(trailers))
-                .map(it -> it.isOverload() ? "BUSY" : it.error().name())
+                .map(MetricsInterceptor::result)
                 .orElseGet(() -> status.getCode().name());
+    }
+
+    /** Alerts take UNAVAILABLE for an outage of the store, and these two refusals are none. */
+    private static String result(MailException refusal) {
+        if (refusal.has(Cause.INDEX_NOT_READY)) {
+            return "INDEXING";
+        }
+        return refusal.isOverload() ? "BUSY" : refusal.error().name();
     }
 }

@@ -93,6 +93,7 @@ class HeldIndexTest {
         eventually(() -> refusedCalls() - before >= 2L * (commands.size() + 1));
         assertEquals("* SEARCH 1", answer("SEARCH ALL"));
         assertFalse(Stream.concat(imap.stream(), Stream.of(jmap)).anyMatch(Future::isDone));
+        assertEquals(0, count("rpc_seconds", "result", "UNAVAILABLE"), "no alert fires");
         released.countDown();
 
         assertEquals(List.of(email), JmapUser.texts(Parallel.await(jmap).path("ids")));
@@ -148,7 +149,7 @@ class HeldIndexTest {
 
     /** The calls of front ends that have ended without an index. */
     private long refusedCalls() {
-        return count("rpc_seconds", "result", "UNAVAILABLE");
+        return count("rpc_seconds", "result", "INDEXING");
     }
 
     private long count(String timer, String label, String value) {
