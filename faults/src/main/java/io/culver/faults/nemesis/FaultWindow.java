@@ -168,9 +168,12 @@ record FaultWindow(Event fault, List<Event> history, long next) {
 
     /** The durations of operations that began in this period, in milliseconds. */
     private double[] times(long from, long to) {
-        return history.stream()
-                .filter(FaultWindow::isOperation)
-                .filter(event -> event.isOk() && event.begun() >= from && event.begun() < to)
+        return times(history.stream().filter(event -> event.begun() >= from && event.begun() < to));
+    }
+
+    /** The durations of the acknowledged operations among these events, in milliseconds. */
+    static double[] times(Stream<Event> events) {
+        return events.filter(event -> event.isOk() && isOperation(event))
                 .mapToDouble(event -> (event.ended() - event.begun()) / MILLI)
                 .toArray();
     }

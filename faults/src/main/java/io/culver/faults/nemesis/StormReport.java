@@ -84,6 +84,9 @@ public final class StormReport {
         }
         var text = new StringJoiner("\n", "", "\n");
         text.add("- Acknowledged commands: " + acknowledged() + ", chosen: " + chosen());
+        text.add(
+                "- Operations, p50 / p99 ms: "
+                        + FaultWindow.percentiles(FaultWindow.times(history.stream())));
         text.add("- Events by outcome (INFO is no answer): " + outcomes);
         text.add(
                 "- Resynchronizations compared with a cold listing: "
