@@ -61,7 +61,10 @@ public record Intent(
         /** Whether it makes the rest of an interrupted operation needless. */
         public boolean supersedes(Kind earlier) {
             return (this == DELETE || this == DELETE_FOR_GOOD)
-                    && (earlier == RENAME || earlier == SHARING || earlier == MEMBERSHIP);
+                    && switch (earlier) {
+                        case UNDELETE, RENAME, SHARING, MEMBERSHIP, ARRIVAL -> true;
+                        case DELETE, DELETE_FOR_GOOD, ERASURE, NONE -> false;
+                    };
         }
 
         /** Whether it deletes rows that a later arrival may write again. */

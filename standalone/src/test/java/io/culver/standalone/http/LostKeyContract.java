@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.culver.accounts.intent.Intents;
+import io.culver.accounts.store.Intent;
 import io.culver.accounts.store.Registry;
 import io.culver.mailbox.codec.meta.Blob;
 import io.culver.mailbox.domain.NewMessage;
@@ -15,6 +17,7 @@ import io.culver.mailbox.store.MetaPage;
 import io.culver.mailbox.store.Store;
 import io.culver.model.AccountId;
 import io.culver.model.EmailId;
+import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.standalone.erasure.ScannedRows;
@@ -213,6 +216,21 @@ abstract class LostKeyContract {
         try (ImapClient guest = server.api.imap(NEIGHBOUR)) {
             guest.command("LIST \"\" *").orThrow();
         }
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"ARRIVAL", "UNDELETE", "RENAME", "SHARING"})
+    void noInterruptedOperationKeepsAnAccountWithoutItsKeyFromItsDeletion(Intent.Kind kind)
+            throws IOException {
+        AccountId ada = addWithMail(ADA);
+        server.lose(ada, Loss.EXCHANGED);
+        Intents intents = server.core().accounts().accounts().intents();
+        intents.claim(kind, ada, List.of(new LoginName(ADA))).abandon();
+
+        server.must("account delete " + ADA);
+
+        assertEquals(Optional.empty(), intents.find(ada).filter(it -> it.kind() == kind));
+        assertFalse(server.must("account list").contains(ADA));
     }
 
     @Test

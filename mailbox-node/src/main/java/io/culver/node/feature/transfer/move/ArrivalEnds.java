@@ -48,12 +48,13 @@ public record ArrivalEnds(Destination here) {
     void complete(DirectoryEntry entry) {
         here.accounts().directory().forgetDeletion(entry.account());
         ReplacedAccount.delete(here.accounts().registry(), entry.account());
+        here.holds().confirm(entry.account());
+        // Last, as it needs the account's key. Without that, a deletion drops the step.
         here.users()
                 .nameCopies()
                 .write(
                         entry,
                         AclIdentifiers.shares(here.owners().owner(entry.account()).current()));
-        here.holds().confirm(entry.account());
     }
 
     /**
