@@ -4,11 +4,14 @@ import io.culver.model.DataSize;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Reason;
+import io.culver.runtime.TokenBucket;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The budget for what a process holds for its clients, in and outside the heap: downloads, uploads,
@@ -19,6 +22,8 @@ import java.util.function.LongSupplier;
  * for those. Thread-safe: this object's lock also guards the state of its clients. ADR 0141
  */
 public final class TransferMemory {
+    private static final Duration BETWEEN_WARNINGS = Duration.ofSeconds(10);
+
     public static final TransferMemory OF_THIS_PROCESS =
             new TransferMemory(
                     HeapShare.TRANSFERS.size(), HeapShare.FAST_TRANSFERS.size(), System::nanoTime);
@@ -27,17 +32,20 @@ public final class TransferMemory {
     static final Duration STALLED = Duration.ofSeconds(10);
 
     private static final Duration RETRY = Duration.ofSeconds(5);
+    private static final Logger log = LoggerFactory.getLogger(TransferMemory.class);
 
     final LongSupplier nanoClock;
     final Holdings holdings = new Holdings();
     private final long limit;
     private final long limitForSpeed;
+    private final TokenBucket warnings;
     private long refusals;
 
     public TransferMemory(DataSize limit, DataSize limitForSpeed, LongSupplier nanoClock) {
         this.limit = limit.octets();
         this.limitForSpeed = limitForSpeed.octets();
         this.nanoClock = nanoClock;
+        warnings = TokenBucket.oncePer(BETWEEN_WARNINGS, nanoClock);
     }
 
     /** What a transfer without a lease fails with. */
@@ -77,8 +85,18 @@ public final class TransferMemory {
             }
             refusals += losers.size() + (isTaken ? 0 : 1);
         }
-        losers.forEach(it -> it.end.run());
+        losers.forEach(this::end);
         return isTaken;
+    }
+
+    /** The loser mostly belongs to the user who fills the budget, so the warning names them. */
+    private void end(TransferClient loser) {
+        if (warnings.tryTake(1)) {
+            log.atWarn()
+                    .addKeyValue("holder", loser.user)
+                    .log("Memory for transfers is full; a transfer was ended to make room");
+        }
+        loser.end.run();
     }
 
     /**

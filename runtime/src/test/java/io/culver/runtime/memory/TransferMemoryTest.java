@@ -4,11 +4,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.model.DataSize;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
 
 /** A budget of 160 octets, so that up to 10 are little. A client's name begins with its user's. */
 class TransferMemoryTest {
@@ -51,6 +55,25 @@ class TransferMemoryTest {
         TransferClient client = client(name);
         client.count(TransferClient.PACE_OCTETS);
         return client;
+    }
+
+    @Test
+    void oneWarningNamesTheUserWhoLosesSeveralTransfers() {
+        var log = (Logger) LoggerFactory.getLogger(TransferMemory.class);
+        var lines = new ListAppender<ILoggingEvent>();
+        lines.start();
+        log.addAppender(lines);
+        for (int i = 0; i < 8; i++) {
+            awaited("eve " + i, 20);
+        }
+
+        atWork("ada", 40);
+
+        log.detachAppender(lines);
+        assertEquals(List.of("eve 0", "eve 1"), ended);
+        assertEquals(
+                List.of("eve"),
+                lines.list.stream().map(it -> it.getKeyValuePairs().getFirst().value).toList());
     }
 
     @Test
