@@ -20,6 +20,9 @@ import java.util.stream.Stream;
  * know only gRPC; trailers have the exact {@link MailError} and the {@link Reason}.
  */
 public final class GrpcErrors {
+    /** The message of a call that got no answer. */
+    public static final String NO_ANSWER = "the service does not answer";
+
     private static final Metadata.Key<String> ERROR =
             Metadata.Key.of("culver-error", Metadata.ASCII_STRING_MARSHALLER);
 
@@ -83,7 +86,7 @@ public final class GrpcErrors {
                 isNodeLost(failure) ? Status.Code.UNAVAILABLE : failure.getStatus().getCode();
         return switch (code) {
             case ABORTED, CANCELLED, DEADLINE_EXCEEDED, RESOURCE_EXHAUSTED, UNAVAILABLE ->
-                    new MailException(MailError.UNAVAILABLE, "the service does not answer");
+                    new MailException(MailError.UNAVAILABLE, NO_ANSWER);
             case ALREADY_EXISTS,
                     DATA_LOSS,
                     FAILED_PRECONDITION,
@@ -125,7 +128,7 @@ public final class GrpcErrors {
                     RESOURCE_EXHAUSTED,
                     UNAVAILABLE,
                     UNKNOWN ->
-                    new MailException(MailError.OUTCOME_UNKNOWN, "the service does not answer");
+                    new MailException(MailError.OUTCOME_UNKNOWN, NO_ANSWER);
         };
     }
 

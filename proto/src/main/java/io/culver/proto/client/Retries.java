@@ -37,7 +37,7 @@ final class Retries {
      */
     void afterSilence() {
         if (wasSilent || !backoff.trySpend()) {
-            throw new MailException(MailError.UNAVAILABLE, "the service does not answer");
+            throw new MailException(MailError.UNAVAILABLE, GrpcErrors.NO_ANSWER);
         }
         reset();
         wasSilent = true;

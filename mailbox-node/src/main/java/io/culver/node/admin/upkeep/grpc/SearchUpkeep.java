@@ -2,6 +2,8 @@ package io.culver.node.admin.upkeep.grpc;
 
 import io.culver.mailbox.limits.TextSearchLimits;
 import io.culver.model.AccountId;
+import io.culver.model.MailException;
+import io.culver.proto.GrpcErrors;
 import io.culver.proto.IdCodec;
 import io.culver.proto.Responses;
 import io.culver.proto.client.ServiceCalls;
@@ -13,6 +15,7 @@ import io.culver.proto.search.v1.RebuildRequest;
 import io.culver.proto.search.v1.UpkeepGrpc;
 import io.culver.proto.search.v1.VerifyRequest;
 import io.grpc.StatusRuntimeException;
+import io.grpc.stub.BlockingClientCall;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -89,9 +92,8 @@ public final class SearchUpkeep {
      */
     public void rebuild(AccountId account, BiConsumer<Long, Long> progress) {
         var request = RebuildRequest.newBuilder().setAccountId(IdCodec.encode(account)).build();
-        Responses.takeAll(
+        follow(
                 stub(account).rebuild(request),
-                TextSearchLimits.UPKEEP_SILENCE,
                 it -> progress.accept(it.getMessages(), it.getAllMessages()));
     }
 
@@ -104,9 +106,8 @@ public final class SearchUpkeep {
     public void verify(
             AccountId account, BiConsumer<Long, Long> progress, Consumer<String> differences) {
         var request = VerifyRequest.newBuilder().setAccountId(IdCodec.encode(account)).build();
-        Responses.takeAll(
+        follow(
                 stub(account).verify(request),
-                TextSearchLimits.UPKEEP_SILENCE,
                 it -> {
                     if (it.hasProgress()) {
                         progress.accept(
@@ -141,7 +142,26 @@ public final class SearchUpkeep {
         var node =
                 UpkeepGrpc.newBlockingStub(search.of(account))
                         .withDeadlineAfter(TextSearchLimits.SEARCH_TIMEOUT);
-        return ServiceCalls.read(() -> node.inspect(request));
+        try {
+            return ServiceCalls.read(() -> node.inspect(request));
+        } catch (MailException failure) {
+            throw ofSearchNode(failure);
+        }
+    }
+
+    private static <R> void follow(BlockingClientCall<?, R> call, Consumer<R> responses) {
+        try {
+            Responses.takeAll(call, TextSearchLimits.UPKEEP_SILENCE, responses);
+        } catch (MailException failure) {
+            throw ofSearchNode(failure);
+        }
+    }
+
+    /** The operator would take "the service" for the mailbox node that they have asked. */
+    private static MailException ofSearchNode(MailException failure) {
+        return GrpcErrors.NO_ANSWER.equals(failure.getMessage())
+                ? new MailException(failure.error(), "The account's search node does not answer")
+                : failure;
     }
 
     private UpkeepGrpc.UpkeepBlockingV2Stub stub(AccountId account) {
