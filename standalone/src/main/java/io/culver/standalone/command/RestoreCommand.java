@@ -119,7 +119,7 @@ public final class RestoreCommand implements Callable<Integer> {
     private static void printClosed(long closed, PrintWriter out) {
         if (closed > 0) {
             out.println(
-                    "accounts without their keys: %s; delete those that were erased since, and run 'culver encryption recover-key' for any other"
+                    "accounts without their keys: %s; erase again those that were erased since, and run 'culver encryption recover-key' for any other"
                             .formatted(closed));
         }
     }

@@ -89,7 +89,7 @@ public record RecoverKey(
                 && !named
                 && chain.needed().stream().noneMatch(offered.forms()::containsKey)) {
             throw KeyChecks.refusal(
-                    "it is deleted, and only a former master key opens its key: if it must return, give its id");
+                    "it is deleted, and only a former master key opens its key: if it must return, name it in place of --all");
         }
         boolean wasLost =
                 switch (topic.layer().recovery().recover(offered, content(topic, offered))) {
