@@ -271,7 +271,7 @@ public record RetireKey(
                 ? Optional.of(
                         Verdict.kept(
                                 account,
-                                "not shredded yet: it is deleted, but its data are still stored"))
+                                "not shredded yet: it is deleted, and waits for the removal of its data and then a rotation"))
                 : Optional.empty();
     }
 
