@@ -9,7 +9,6 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.random.RandomGenerator;
 import org.apache.lucene.index.CorruptIndexException;
-import org.apache.lucene.store.BufferedIndexInput;
 import org.apache.lucene.store.Directory;
 import org.apache.lucene.store.FSDirectory;
 import org.apache.lucene.store.FilterDirectory;
@@ -30,7 +29,8 @@ final class EncryptedDirectory extends FilterDirectory {
      */
     private static final String CONVERTED = "_converted.tmp";
 
-    private static final int WRITE_BUFFER = 4096;
+    /** A call of the cipher costs as much as another KiB, and most reading is in sequence. */
+    private static final int BUFFER = 4096;
 
     private final Path path;
     private final IndexKey key;
@@ -82,7 +82,7 @@ final class EncryptedDirectory extends FilterDirectory {
         FileHeader header = FileHeader.of(key, random);
         file.writeBytes(header.toArray(), FileHeader.OCTETS); // only into its buffer
         return new OutputStreamIndexOutput(
-                file.toString(), file.getName(), new Output(file, header), WRITE_BUFFER);
+                file.toString(), file.getName(), new Output(file, header), BUFFER);
     }
 
     @Override
@@ -99,9 +99,8 @@ final class EncryptedDirectory extends FilterDirectory {
             if (header.get().keyId() != key.id()) {
                 throw new CorruptIndexException("the file has another key than its index", file);
             }
-            int buffer = BufferedIndexInput.bufferSize(context);
             return new DecryptingInput(
-                    file, FileHeader.OCTETS, 0, buffer, decrypting(header.get()));
+                    file, FileHeader.OCTETS, 0, BUFFER, decrypting(header.get()));
         } catch (IOException | RuntimeException | Error e) {
             IOUtils.closeWhileHandlingException(file);
             throw e;

@@ -88,7 +88,7 @@ class EncryptedDirectoryTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {0, 1, 15, 16, 17, 1023, 1024, 1025, 4096, 4097, 100_000})
+    @ValueSource(ints = {0, 1, 15, 16, 17, 1023, 1024, 1025, 4095, 4096, 4097, 100_000})
     void theDiskHasAHeaderAndPlainAesCtr(int length) throws IOException, GeneralSecurityException {
         byte[] content = write(files, "a", length);
         assertEquals(length, files.fileLength("a"));
