@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.function.ToDoubleFunction;
 
 /**
  * One user has ten devices: eight that repeat a task, and two that download slowly. A neighbour who
@@ -49,21 +50,15 @@ final class DevicesCase {
     private final InetSocketAddress frontEnd;
     private final List<Device> devices = new ArrayList<>();
 
-    /** What was measured in spells of one kind. */
-    private static final class Measured {
-        final List<List<Double>> millis =
-                TASKS.stream().<List<Double>>map(_ -> new ArrayList<>()).toList();
-        long slowOctets;
-        long nanos;
+    /**
+     * What was measured in one spell.
+     *
+     * @param millis the median time of each device's commands
+     * @param nanosForOctet of the slow downloads
+     */
+    private record Spell(List<Double> millis, double nanosForOctet) {}
 
-        double median(int device) {
-            return Samples.of(millis.get(device)).median();
-        }
-
-        double nanosForOctet() {
-            return (double) nanos / (double) slowOctets;
-        }
-    }
+    private record Pair(Spell alone, Spell beside) {}
 
     private DevicesCase(Trial trial, int cores, InetSocketAddress frontEnd) {
         this.trial = trial;
@@ -104,8 +99,7 @@ final class DevicesCase {
     }
 
     private void run() throws Exception {
-        var alone = new Measured();
-        var beside = new Measured();
+        List<Pair> pairs = new ArrayList<>();
         try (var phones = new SlowCrowd();
                 ImapClient neighbour = Accounts.selecting(NEIGHBOUR, frontEnd)) {
             TASKS.forEach(it -> devices.add(new Device(it, USER, frontEnd)));
@@ -116,22 +110,20 @@ final class DevicesCase {
             Runnable noop = () -> neighbour.command("NOOP").orThrow();
             trial.step(setting + ": warming up");
             for (int i = 0; i < trial.size(4, 1); i++) {
-                spell(noop, phones, new Measured());
+                var _ = spell(noop, phones);
             }
             for (int left = trial.size(30, 4); left > 0; left--) {
                 trial.step("%s: %s pairs of spells to go".formatted(setting, left));
-                spell(() -> {}, phones, alone);
-                spell(noop, phones, beside);
+                pairs.add(new Pair(spell(() -> {}, phones), spell(noop, phones)));
             }
             trial.findings().none(setting + ": slow downloads that were cut off", phones.cutOff());
         } finally {
             devices.forEach(Device::close);
         }
-        judge(alone, beside);
+        judge(pairs);
     }
 
-    private void spell(Runnable neighbour, SlowCrowd phones, Measured into)
-            throws InterruptedException {
+    private Spell spell(Runnable neighbour, SlowCrowd phones) throws InterruptedException {
         long begin = System.nanoTime();
         long from = begin + TRANSITION.toNanos();
         long end = from + SPELL.toNanos();
@@ -144,19 +136,18 @@ final class DevicesCase {
                 neighbour.run();
                 Thread.sleep(BETWEEN_NOOPS);
             }
-            for (int i = 0; i < running.size(); i++) {
-                into.millis.get(i).addAll(Parallel.await(running.get(i)));
-            }
+            List<Double> medians =
+                    running.stream().map(it -> Samples.of(Parallel.await(it)).median()).toList();
+            double nanos = (double) (System.nanoTime() - begin);
+            return new Spell(medians, nanos / (double) (phones.octets() - octets));
         }
-        into.slowOctets += phones.octets() - octets;
-        into.nanos += System.nanoTime() - begin;
     }
 
     /** The milliseconds of the commands that began from the given moment on. */
     private static List<Double> times(Device device, long from, long end)
             throws InterruptedException {
         List<Double> millis = new ArrayList<>();
-        while (System.nanoTime() < end) {
+        while (System.nanoTime() < end || millis.isEmpty()) {
             long nanos = device.work().toNanos();
             if (System.nanoTime() - nanos >= from) {
                 millis.add((double) nanos / 1e6);
@@ -165,17 +156,27 @@ final class DevicesCase {
         return millis;
     }
 
-    private void judge(Measured alone, Measured beside) {
+    private void judge(List<Pair> pairs) {
         Findings findings = trial.findings();
         for (int i = 0; i < devices.size(); i++) {
+            int device = i;
             String name = "%s: device %s %s".formatted(setting, i + 1, devices.get(i).task().text);
-            findings.note(name + ": alone, ms", alone.median(i));
+            findings.note(name + ": alone, ms", median(pairs, it -> it.alone.millis.get(device)));
             findings.timeAtMost(
-                    name + ": beside ÷ alone", beside.median(i) / alone.median(i), MOST);
+                    name + ": beside ÷ alone", ratio(pairs, it -> it.millis.get(device)), MOST);
         }
         findings.timeAtMost(
                 setting + ": the slow downloads: beside ÷ alone",
-                beside.nanosForOctet() / alone.nanosForOctet(),
+                ratio(pairs, Spell::nanosForOctet),
                 MOST);
+    }
+
+    /** Each spell is compared with the one before it, which had the same speed of the machine. */
+    private static double ratio(List<Pair> pairs, ToDoubleFunction<Spell> time) {
+        return median(pairs, it -> time.applyAsDouble(it.beside) / time.applyAsDouble(it.alone));
+    }
+
+    private static double median(List<Pair> pairs, ToDoubleFunction<Pair> figure) {
+        return Samples.of(pairs.stream().mapToDouble(figure).toArray()).median();
     }
 }
