@@ -10,6 +10,7 @@ import io.culver.proto.OctetsCodec;
 import io.culver.proto.StructureCodec;
 import io.culver.proto.mailbox.v1.ReadRequest;
 import io.culver.proto.mailbox.v1.ReadResponse;
+import io.culver.runtime.memory.TransferClient;
 import java.util.List;
 
 /**
@@ -62,6 +63,8 @@ final class UnreadRanges {
 
     /**
      * Requests up to the end of a chunk of the store, or as many small ranges as would fill one.
+     * The node decodes it: a stored chunk would stay in memory beside its octets, which doubles
+     * what a slow client holds.
      */
     ReadRequest requestPiece() {
         return request(true);
@@ -74,7 +77,8 @@ final class UnreadRanges {
                 ReadRequest.newBuilder()
                         .setAccountId(account)
                         .setMailboxId(mailbox.value())
-                        .setTakesChunks(true);
+                        .setTakesChunks(!isPiece)
+                        .setIsForSlowClient(isPiece && !TransferClient.current().isFast());
         long room = FrontendLimits.READ_PIECE;
         for (int i = first; i < ranges.size() && cut < 0; i++) {
             Span span = ranges.get(i).span();

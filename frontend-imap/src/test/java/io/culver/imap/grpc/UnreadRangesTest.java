@@ -1,6 +1,7 @@
 package io.culver.imap.grpc;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
@@ -11,6 +12,7 @@ import io.culver.model.MailboxId;
 import io.culver.model.Span;
 import io.culver.proto.mailbox.v1.ReadRequest;
 import io.culver.proto.mailbox.v1.ReadResponse;
+import io.culver.runtime.memory.TransferClient;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -37,6 +39,19 @@ class UnreadRangesTest {
         answer(0, "0123456", true);
         assertEquals(List.of(), requested());
         assertEquals(List.of("0 0123456789!", "1 5678", "1 9", "1 01234!", "2 0123456!"), taken);
+    }
+
+    @Test
+    void aPieceComesDecodedAndWaitsForCommandsUnlessItsClientIsFast() {
+        assertTrue(unread.request().getTakesChunks());
+        assertFalse(unread.request().getIsForSlowClient());
+        assertFalse(unread.requestPiece().getTakesChunks());
+        assertTrue(unread.requestPiece().getIsForSlowClient());
+
+        TransferClient fast = TransferClient.current();
+        fast.count(TransferClient.PACE_OCTETS);
+
+        assertFalse(fast.answer(unread::requestPiece).getIsForSlowClient());
     }
 
     private void answer(int index, String octets, boolean isLast) {
