@@ -10,7 +10,6 @@ import io.culver.proto.OctetsCodec;
 import io.culver.proto.StructureCodec;
 import io.culver.proto.mailbox.v1.ReadRequest;
 import io.culver.proto.mailbox.v1.ReadResponse;
-import io.culver.runtime.memory.TransferClient;
 import java.util.List;
 
 /**
@@ -77,8 +76,7 @@ final class UnreadRanges {
                 ReadRequest.newBuilder()
                         .setAccountId(account)
                         .setMailboxId(mailbox.value())
-                        .setTakesChunks(!isPiece)
-                        .setIsForSlowClient(isPiece && !TransferClient.current().isFast());
+                        .setTakesChunks(!isPiece);
         long room = FrontendLimits.READ_PIECE;
         for (int i = first; i < ranges.size() && cut < 0; i++) {
             Span span = ranges.get(i).span();

@@ -12,7 +12,6 @@ import io.culver.model.MailboxId;
 import io.culver.model.Span;
 import io.culver.proto.mailbox.v1.ReadRequest;
 import io.culver.proto.mailbox.v1.ReadResponse;
-import io.culver.runtime.memory.TransferClient;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -42,16 +41,9 @@ class UnreadRangesTest {
     }
 
     @Test
-    void aPieceComesDecodedAndWaitsForCommandsUnlessItsClientIsFast() {
+    void onlyAPieceComesDecoded() {
         assertTrue(unread.request().getTakesChunks());
-        assertFalse(unread.request().getIsForSlowClient());
         assertFalse(unread.requestPiece().getTakesChunks());
-        assertTrue(unread.requestPiece().getIsForSlowClient());
-
-        TransferClient fast = TransferClient.current();
-        fast.count(TransferClient.PACE_OCTETS);
-
-        assertFalse(fast.answer(unread::requestPiece).getIsForSlowClient());
     }
 
     private void answer(int index, String octets, boolean isLast) {

@@ -40,10 +40,7 @@ public final class Streaming implements Streams {
             observer.onCompleted();
             return;
         }
-        var paced =
-                new PacedObserver<>(
-                        observer,
-                        Step.isOf(Job.Kind.DOWNLOAD) || Step.isOf(Job.Kind.SLOW_DOWNLOAD));
+        var paced = new PacedObserver<>(observer, Step.isOf(Job.Kind.DOWNLOAD));
         Consumer<R> out =
                 response -> {
                     Computing.giveWay();

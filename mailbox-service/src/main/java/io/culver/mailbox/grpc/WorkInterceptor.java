@@ -155,19 +155,13 @@ public final class WorkInterceptor implements ServerInterceptor {
         }
 
         private Job accept(Message request) {
+            Job.Kind actual = mayBeDone(request) ? Job.Kind.SEQUEL : kind;
             Optional<AccountId> user =
                     RequestAccount.in(request).map(it -> IdCodec.accountUse(it).user());
-            return workload.accept(kindOf(request), user, Context.current()::isCancelled);
-        }
-
-        private Job.Kind kindOf(Message request) {
-            if (isIndexing(call, request)) {
-                return Job.Kind.BACKGROUND;
-            }
-            if (request instanceof ReadRequest read && read.getIsForSlowClient()) {
-                return Job.Kind.SLOW_DOWNLOAD;
-            }
-            return mayBeDone(request) ? Job.Kind.SEQUEL : kind;
+            return workload.accept(
+                    isIndexing(call, request) ? Job.Kind.BACKGROUND : actual,
+                    user,
+                    Context.current()::isCancelled);
         }
 
         @Override

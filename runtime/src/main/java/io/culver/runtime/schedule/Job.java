@@ -17,10 +17,6 @@ public final class Job {
         SEQUEL,
         /** Sends messages or their rows, and changes nothing. */
         DOWNLOAD,
-        /**
-         * Sends a piece of a message to a slow client. Goes after commands, and is never refused.
-         */
-        SLOW_DOWNLOAD,
         /** Searches or sorts, and changes nothing. */
         SEARCH,
         /** Goes after commands, and is never refused. */
@@ -46,12 +42,7 @@ public final class Job {
     }
 
     boolean reads() {
-        return kind == Kind.DOWNLOAD || kind == Kind.SLOW_DOWNLOAD || kind == Kind.SEARCH;
-    }
-
-    /** Whether it goes after commands. Such a job is never refused. */
-    boolean canWait() {
-        return kind == Kind.BACKGROUND || kind == Kind.SLOW_DOWNLOAD;
+        return kind == Kind.DOWNLOAD || kind == Kind.SEARCH;
     }
 
     /**

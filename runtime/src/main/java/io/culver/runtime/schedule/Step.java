@@ -111,7 +111,7 @@ public final class Step {
         if (Thread.currentThread().isInterrupted()) {
             throw MailException.interrupted();
         }
-        boolean isFirst = job.steps.getAndIncrement() == 0 && !job.canWait();
+        boolean isFirst = job.steps.getAndIncrement() == 0 && job.kind != Job.Kind.BACKGROUND;
         long patience = isFirst ? PATIENCE.toNanos() : Turns.FOR_EVER;
         long begin = now();
         require(takeOfAccount(patience), WorkLimit.ACCOUNT_CALLS);
@@ -150,16 +150,16 @@ public final class Step {
             return true;
         }
         boolean hasTurn = turns.take(now, position(now), patience);
-        job.node.delayed.add(job.canWait() ? 0 : now() - now);
+        job.node.delayed.add(job.kind == Job.Kind.BACKGROUND ? 0 : now() - now);
         return hasTurn;
     }
 
     private boolean isLong() {
-        return job.canWait() || job.steps.get() > FIRST_STEPS || effort.isLong();
+        return job.kind == Job.Kind.BACKGROUND || job.steps.get() > FIRST_STEPS || effort.isLong();
     }
 
     private long position(long now) {
-        if (job.canWait()) {
+        if (job.kind == Job.Kind.BACKGROUND) {
             return now + Workload.BACKGROUND_DELAY.toNanos();
         }
         return isLong() ? now + effort.share().debt() : job.arrival;

@@ -27,10 +27,9 @@ public final class Workload {
 
     private final int count;
 
-    /** These three stand for users: of background work, of slow downloads, and of calls without. */
+    /** These two stand for users: all background work has one share, and so have calls without. */
     private final Object background = new Object();
 
-    private final Object slow = new Object();
     private final Object anonymous = new Object();
 
     /** The moving average of the nanoseconds for which a slot is held. */
@@ -73,11 +72,8 @@ public final class Workload {
 
     /** Accepts a call that uses this user's share, or fails like {@link #requireRoom}. */
     public Job accept(Job.Kind kind, Optional<AccountId> account, BooleanSupplier isCallerGone) {
-        if (kind == Job.Kind.BACKGROUND || kind == Job.Kind.SLOW_DOWNLOAD) {
-            // All work of the kind has one share, so thousands of them cannot fill the node's
-            // queue.
-            return new Job(
-                    this, kind, kind == Job.Kind.BACKGROUND ? background : slow, isCallerGone);
+        if (kind == Job.Kind.BACKGROUND) {
+            return new Job(this, kind, background, isCallerGone);
         }
         Object user = account.isPresent() ? account.get() : anonymous;
         if (scheduler.find(user).map(Share::waiting).orElse(0) >= count / 2 * WAITING_PER_SLOT) {

@@ -97,16 +97,6 @@ class WorkloadTest {
     }
 
     @Test
-    void moreSlowDownloadsThanTheQueueTakesAreAcceptedAndDelayNoCommand() {
-        int downloads = 2 * SLOTS * Workload.WAITING_PER_SLOT;
-        start(downloads, Job.Kind.SLOW_DOWNLOAD, WorkloadTest::anybody, waiting);
-        await(() -> scheduler.progress() == downloads && gate.getQueueLength() >= SLOTS / 4);
-
-        assertEquals(0, node.waiting());
-        job(Job.Kind.COMMAND, anybody()).run(() -> assertEquals(SLOTS / 4 + 1, node.running()));
-    }
-
-    @Test
     void oneAccountLeavesHalfOfTheSlots() {
         start(2 * SLOTS, Job.Kind.COMMAND, () -> BUSY, waiting);
         await(() -> gate.getQueueLength() + waitingForCaps() == 2 * SLOTS);
